@@ -176,6 +176,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
     Flight::Arrival& arrival = arrivals_.emplace_back();  // copying one that was just written stalls the CPU
     arrival.tail = first.tail;
     arrival.to = id;
+    arrival.copy = departure.id.copy;
     arrival.slack = slack;
     arrival.leaves = wire.leaves_at();
     arrival.left = wire.left_at();

@@ -48,7 +48,7 @@ void ExactExecutor::deliver_batch(const LinkParcel& batch) {
     const Time leaves = left - broadcast.turn;
     const Fate fate = faults.any() ? faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, left)) : Fate();
     const Time tail = left + simulation_.topology.routes.latency(broadcast.host, agent(to).host) + fate.delay;
-    arrivals_.push_back({std::min(tail, kFarFuture), to, 0, fate.lost, std::nullopt, 0, leaves, left});
+    arrivals_.push_back({std::min(tail, kFarFuture), to, broadcast.id.copy, fate.lost, std::nullopt, 0, leaves, left});
     earliest += spacing;
   }
 
@@ -99,7 +99,8 @@ void ExactExecutor::abort_transfer(Ticket ticket) {
   if (tcp_) {
     tcp_->end_transfer(now_, agent(transfer.agent), transfer.id.number, false);
   } else {
-    simulation_.network.shared_links->cancel_transfer(transfer.id);
+    queues_->cancel_transfer(now_, transfer.id, agent(transfer.to));
+    wake_links();
   }
   finished(ticket, now_, false, 0);
 }

@@ -222,10 +222,10 @@ class Mechanics {
       if (!agent_->queued) {
         const LinkRate rate = owner_.simulation_.network.fastest_sending_rate(owner_.simulation_.topology, *agent_);
         const std::uint64_t all = rate.parts_between(now, until) / SerialisationRate::kPartsOfByte;
-        const std::uint64_t known = queues ? queues->unsent_bytes(*agent_, std::nullopt) : 0;
+        const std::uint64_t known = queues ? queues->unsent_bytes(now, *agent_, std::nullopt) : 0;
         agent_->queued = std::make_unique<PeerQueues>(all - std::min(all, known), until);
       }
-      return agent_->queued->bytes(now, peer) + (queues ? queues->unsent_bytes(*agent_, peer) : 0);
+      return agent_->queued->bytes(now, peer) + (queues ? queues->unsent_bytes(now, *agent_, peer) : 0);
     }
     std::uint64_t reduced_rate() const override {
       const Simulation& simulation = owner_.simulation_;
@@ -268,6 +268,10 @@ class Mechanics {
                  std::optional<DropReason> lost) override {
       owner_.receive(to, message, bytes, [feed] { return feed; }, false, lost);
     }
+    void arrive_at(Time through, Agent& to, const Carried& message) override { owner_.arrive_at(through, to, message); }
+    Time behind_postponed(AgentId from, const Agent& to) const override {
+      return owner_.postponed_pairs_.behind_earlier(from, to.id, owner_.now_);
+    }
     void hand_over(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
       owner_.deliver_or_drop(to, message, lost);
     }
@@ -279,11 +283,6 @@ class Mechanics {
     if (derived().ends_transfer(message.id, lost)) return;
     if (lost) return drop(to, message, *lost);
     arrive(to, message);
-  }
-  /// Returns kNever, as pass_downlink() does for a copy whose time is not known yet.
-  [[gnu::noinline]] Time queue_behind_pieces(Agent& to, const Carried& message, std::uint64_t bytes) {
-    queues_->queue_incoming(now_, to, message, bytes);
-    return kNever;
   }
   [[gnu::noinline]] void on_transport(const QueueEntry& entry) {
     if (entry.is_of_queues()) return queues_->handle(entry);
@@ -359,6 +358,9 @@ template <class FeedOf>
 [[gnu::always_inline]] inline void Mechanics<Derived>::receive(Agent& to, const Carried& message, std::uint64_t bytes,
                                                                const FeedOf& feed, bool local,
                                                                std::optional<DropReason> lost) {
+  if (MessagePart::may_have(bytes) && MessagePart::of(*message.body)) [[unlikely]]
+    return queues_->receive_part(now_, to, message,
+                                 simulation_.network.trickles ? std::optional(feed().lasts) : std::nullopt);
   if (!to.running) return drop(to, message, DropReason::host_off);
   if (lost) return drop(to, message, *lost);
   arrive_at(local ? now_ : pass_downlink(to, message, bytes, feed), to, message);
@@ -386,8 +388,10 @@ template <class FeedOf>
   if (simulation_.network.link_faults.cuts()) [[unlikely]]
     if (simulation_.network.link_faults.cuts(to.id) || !feed().is_even() || now_ < to.postponed_until)
       return pass_or_postpone(to, message, bytes, feed());
-  if (to.receives_in_turns) [[unlikely]]
-    return queue_behind_pieces(to, message, bytes);
+  if (to.receives_in_turns) [[unlikely]] {
+    const Duration arriving = simulation_.network.trickles ? std::max(takes, feed().lasts) : takes;
+    return queues_->pass_beside_bodies(now_, to, message, bytes, now_ - arriving);
+  }
 
   to.copies_accepted++;
   const Duration reach = presence_max(simulation_.network, to);
@@ -866,7 +870,7 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   if (tcp_) [[unlikely]]
     return tcp_->send(now_, from, Departure{id, bytes, to, send.body}, payload());
   if (!simulation_.network.pair_orders.empty()) [[unlikely]]
-    simulation_.network.pair_orders.of(from.id).forget_before(done);
+    simulation_.network.pair_orders.of(from.id).forget_before(now_);
   if (bytes > kPacketBytes || from.sends_through_queues || from.queued) [[unlikely]]
     return send_through_queues(from, Departure{id, bytes, to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, to, send.body});

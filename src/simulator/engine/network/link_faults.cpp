@@ -9,6 +9,7 @@
 #include "core/hosting/host_sockets.hpp"
 #include "simulator/engine/network/edge_loss.hpp"
 #include "simulator/engine/platform/placement.hpp"
+#include "simulator/engine/queues/message_part.hpp"
 #include "simulator/scenario/faults/link_loss.hpp"
 
 namespace conclave {
@@ -236,6 +237,7 @@ void LinkFaults::cut(AgentId id, AccessDirection direction, const std::vector<Ba
 
 void LinkFaults::judge(const Record& sample, CopyBatch& copies) const {
   std::fill_n(copies.lost.begin(), copies.count, std::uint8_t{0});
+  if (MessagePart::of(sample)) return;
   const auto may_apply = [&](std::size_t number) {
     const LinkScope& scope = rules_[number].scope;
     return scope.from() <= copies.last_departs && copies.first_departs < scope.until() && scope.covers_kind(sample);
@@ -253,6 +255,7 @@ void LinkFaults::judge(const Record& sample, CopyBatch& copies) const {
 }
 
 Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
+  if (MessagePart::of(message)) return {};  // Its receiver asks about the whole message.
   if (watcher_ && envelope.from != envelope.to) watcher_->carried(envelope);
   Fate fate;
   each_rule(

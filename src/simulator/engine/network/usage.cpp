@@ -7,8 +7,7 @@
 #include "core/groups/executor_layer.hpp"
 #include "core/offers.hpp"
 #include "simulator/engine/agents/agent_process.hpp"
-#include "simulator/engine/queues/agent_queues.hpp"
-#include "simulator/engine/queues/shared_links.hpp"
+#include "simulator/engine/queues/queued_transport.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -44,6 +43,16 @@ inline UsageHistory::Busy busy_until(Duration busy, Time ends, Time until) {
   return {seconds(within(busy, ends, until)), std::min(ends, until)};
 }
 
+const AgentQueues* queues_if_any(const Network& network, const Agent& agent) {
+  return network.agent_queues.empty() ? nullptr : network.agent_queues[index(agent.id)].get();
+}
+
+/// Adds the time that the bodies on a link have taken since it was last advanced.
+void add_bodies(UsageHistory::Busy& busy, const FairLink& link, Time until) {
+  const FairLink::Outlook ahead = link.outlook(until);
+  busy = {busy.total_s + seconds(ahead.busy), std::max(busy.last, ahead.ends)};
+}
+
 /// The links of a host without a card are together busy for at most the `elapsed_s` seconds of the run.
 inline void add_own_link(UsageHistory::Busy& host, UsageHistory::Busy own, double elapsed_s) {
   host = {std::min(host.total_s + own.total_s, std::max(own.total_s, elapsed_s)), std::max(host.last, own.last)};
@@ -66,13 +75,18 @@ Duration total_of_seconds(double total_s) {
   return Duration(std::llround(std::min(total_s, seconds(WaitTotal::kMost)) * 1e9));
 }
 
-/// Segments and pieces are no events, and can go on with gaps after the last one. within() would count those gaps as
+/// Segments and bodies are no events, and can go on with gaps after the last one. within() would count those gaps as
 /// busy.
 Time end_of_link_use(const Simulation& simulation, Time last_activity) {
   const auto is_set = [](const auto& queues) { return queues != nullptr; };
   if (!simulation.network.tcp && std::ranges::none_of(simulation.network.agent_queues, is_set)) return last_activity;
   Time last = kStartOfRun;
   for (const Agent& agent : simulation.agents) last = std::max({last, agent.uplink_free, agent.downlink.free_at()});
+  for (const std::shared_ptr<AgentQueues>& queues : simulation.network.agent_queues) {
+    if (!queues) continue;
+    const Time end = simulation.ending.last_instant();
+    last = std::max({last, queues->outgoing.link.outlook(end).ends, queues->incoming.link.outlook(end).ends});
+  }
   return std::max(last_activity, std::min(last, simulation.ending.last_instant()));
 }
 
@@ -80,11 +94,16 @@ Time end_of_link_use(const Simulation& simulation, Time last_activity) {
 std::pair<Duration, Duration> own_link_waits(const Simulation& simulation, const Agent& agent) {
   const Network& network = simulation.network;
   const Time end = simulation.ending.last_instant();
-  const AgentQueues* queues = network.agent_queues.empty() ? nullptr : network.agent_queues[index(agent.id)].get();
-  const Duration outgoing =
-      queues ? total_of_seconds(queues->outgoing.waited_s(std::min(end, agent.uplink_free))) : Duration();
-  const Duration incoming =
-      queues ? total_of_seconds(queues->incoming.waited_s(std::min(end, agent.downlink.free_at()))) : Duration();
+  WideNanoseconds unsent = 0, unreceived = 0;
+  if (const AgentQueues* queues = queues_if_any(network, agent)) {
+    for (const Bundle& bundle : queues->outgoing.bundles.slots())
+      unsent += WideNanoseconds{std::max(end - bundle.message.id.departed, Duration::zero()).count()} * bundle.copies;
+    for (const IncomingPacket& packet : queues->incoming.waiting.slots())
+      if (packet.body) unreceived += std::max(end - packet.unhindered, Duration::zero()).count();
+  }
+
+  const Duration outgoing = total_of_seconds(static_cast<double>(unsent) / 1e9);
+  const Duration incoming = total_of_seconds(static_cast<double>(unreceived) / 1e9);
   return {std::min(agent.copies_waited.total() + outgoing, WaitTotal::kMost),
           agent.receiving.waited + network.pair_orders.waited(agent.id) + incoming};
 }
@@ -119,14 +138,20 @@ UsageHistory::Sample UsageSampler::busy_times(Time until, Executor& executor) {
   UsageHistory::Sample sample;
   sample.others.resize(hosts_.size() * kEach);
   const double until_s = seconds(until);
+  if (simulation_.network.shared_links) simulation_.network.shared_links->meter_bodies_until(until);
   for (const Agent& agent : simulation_.agents) {
     UsageHistory::Busy* const of_host = &sample.others[agent.host * kEach];
     UsageHistory::Busy& handling = of_host[UsageHistory::kHandling];
     handling = {handling.total_s + seconds(simulation_.agents.handling_time(agent, until)),
                 std::max(handling.last, std::min(agent.busy_until, until))};
 
-    const UsageHistory::Busy sending = busy_until(agent.sending.busy, agent.uplink_free, until);
-    const UsageHistory::Busy receiving = busy_until(agent.receiving.busy, agent.downlink.free_at(), until);
+    UsageHistory::Busy sending = busy_until(agent.sending.busy, agent.uplink_free, until);
+    UsageHistory::Busy receiving = busy_until(agent.receiving.busy, agent.downlink.free_at(), until);
+    if (const AgentQueues* queues = queues_if_any(simulation_.network, agent)) {
+      add_bodies(sending, queues->outgoing.link, until);
+      add_bodies(receiving, queues->incoming.link, until);
+    }
+
     if (simulation_.topology.routes.has_card(agent.host)) {
       const CardMeter& cards = simulation_.meters.cards;
       add_behind_card(of_host[UsageHistory::kSending], sending, cards.of(agent.host, AccessDirection::up), until);
@@ -256,12 +281,14 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics) {
   const Time last = simulation_.ending.last_instant();
   const auto is_executing = [&](Agent& agent) { return is_executing_at(agent, last, simulation_.agents); };
   if (!executor.interrupted() && std::ranges::any_of(simulation_.agents, is_executing)) end = std::max(end, last);
-  if (end <= kStartOfRun) end = end_of_link_use(simulation_, end);  // Nothing but pieces has moved.
+  if (end <= kStartOfRun) end = end_of_link_use(simulation_, end);  // Nothing but bodies has moved.
   metrics.period = {kStartOfRun, end};
   if (end <= kStartOfRun) return;
 
   std::vector<HostUse> uses = sum_up_hosts(executor.last_event(), metrics);
   const Time measured_until = end_of_link_use(simulation_, end);
+  if (const auto& links = simulation_.network.shared_links)
+    count_unfinished_bodies(simulation_, measured_until, links->crossings());
   UsageHistory::Sample totals = busy_times(measured_until, executor);
   add_cut_off_arrivals(end, totals);
 

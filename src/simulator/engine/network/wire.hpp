@@ -8,6 +8,7 @@
 
 #include "simulator/engine/departure.hpp"
 #include "simulator/engine/network/inflow.hpp"
+#include "simulator/engine/queues/message_part.hpp"
 #include "simulator/engine/simulation.hpp"
 
 namespace conclave {
@@ -113,7 +114,7 @@ class WireOf {
         serialisation_(kCalm ? simulation.topology.routes.access[from.host].up.of(departure.bytes)
                              : serialisation(simulation, from, departure.bytes, leaves_)),
         outages_(!kCalm && simulation.topology.outages.any()),
-        faults_(!kCalm && simulation.network.link_faults.judges_messages()) {}
+        faults_(!kCalm && simulation.network.link_faults.judges_messages() && !MessagePart::of(*departure.body)) {}
 
   /// `propagation` adds to the latency of the route.
   [[gnu::always_inline]] Copy next(AgentId to, Duration propagation = {}) {  // every message by itself comes this way
@@ -160,7 +161,7 @@ class WireOf {
   /// Counts the time for which the latest copy waits at its receiver behind earlier ones of its sender. Call it only
   /// where the copy is really sent.
   [[gnu::always_inline]] void note_wait_for_order(AgentId to, const Copy& copy) const {
-    if (kCalm || passing_.held == Duration::zero() || copy.lost) return;
+    if (kCalm || passing_.held == Duration::zero() || copy.lost || departure_.bytes == 0) return;
     const Time stop_at = simulation_.ending.stop_at();
     simulation_.network.pair_orders.add_wait(
         to, std::min(copy.tail, stop_at) - std::min(copy.tail - passing_.held, stop_at));

@@ -4,48 +4,97 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "simulator/engine/agents/agent.hpp"
-#include "simulator/engine/queues/outgoing_copies.hpp"
+#include "simulator/engine/queues/fair_link.hpp"
+#include "simulator/engine/queues/message_part.hpp"
+#include "simulator/engine/queues/pair_tags.hpp"
 #include "simulator/engine/queues/slot_map.hpp"
-#include "simulator/engine/queues/turn_queue.hpp"
-#include "simulator/engine/queues/unsent_bytes.hpp"
 
 namespace conclave {
 
-/// The slots in `written` and `outgoing` refer to `copies`, and the others to the parcels of the QueuedTransport.
-struct AgentQueues {
-  /// A message in pieces that has begun to arrive. It is recorded only if something can lose or delay it.
-  struct Arriving {
-    Envelope envelope;  ///< The times for which the link rules have decided.
-    Fate fate;
-    Time first_arrival;
-    std::optional<DropReason> outage{};
+/// The copies of a message for pairs that have the same tag. They begin and end together.
+struct Bundle {
+  WholeMessage message{};
+  Recipients to = Recipients::one(kNobody);  ///< The agents of the sender's host among them get no copy.
+  std::uint32_t copies = 0;                  ///< The copies that have not left.
+  std::uint32_t all_copies = 0;              ///< The receivers of the whole message.
+  std::uint32_t position = 0;                ///< The index in `to` of the next receiver.
+  bool is_in_tags = false;                   ///< True if the tags of its pairs include its bytes.
+  FairLink::Tag tag = 0;                     ///< When its packets are due.
+  Time began = kNever;                       ///< When its head left.
+  Time through_slowest_link{};               ///< An estimate, which is set only for PeerQueues.
+};
+
+struct OutgoingLink {
+  Time due = kNever;  ///< The time of the event that serves the link next.
+  /// The messages of steps that have not ended yet, in the order of sending.
+  Fifo<Bundle> written;
+  FairLink link;
+  SlotList<Bundle> bundles;    ///< The items of the link.
+  std::vector<PairTags> tags;  ///< The index is the priority.
+  std::uint32_t transfers = 0;
+  Time drained_at{};  ///< An estimate of when the messages in both lists will have left.
+
+  bool has_unsent() const { return !written.empty() || !link.idle(); }
+};
+
+/// A large message from the arrival of its head until its last packet passes the receiver's link.
+struct IncomingBody {
+  Time leaves{};     ///< The time for which the link rules have decided.
+  Time began{};      ///< When the link began to carry it.
+  Duration delay{};  ///< This field and the next two are those of its Fate.
+  Duration gap{};
+  std::uint32_t duplicates = 0;
+  FairLink::BodyId body = FairLink::kNoBody;  ///< It is set only while the body is open.
+  std::uint32_t outage = 0;                   ///< The value of Agent::outage at its beginning.
+  std::optional<DropReason> lost{};
+};
+
+struct IncomingPacket {
+  CopyId id{};
+  RecordPtr body{};
+  std::uint64_t bytes = 0;
+  Time arrived{};
+  Time unhindered{};  ///< When it would be through if it had the link to itself.
+  bool ends_body = false;
+  bool is_transfer = false;
+};
+
+struct IncomingLink {
+  using Bodies = SlotMap<2, IncomingBody>;
+  /// A packet that has got its time on the link.
+  struct Passing {
+    Time through;
+    CopyId id;
+    RecordPtr body;
+    std::optional<DropReason> lost;
+    bool is_transfer;
   };
 
-  OutgoingCopies copies;
-  /// The copies of steps that have not ended yet, in the order of sending.
-  Fifo<std::uint32_t> written;
-  TurnQueue outgoing;
-  Time sending_turn = kNever;  ///< The time of the event that serves `outgoing` next.
-  Time outgoing_until{};       ///< An estimate of when the messages in both lists will have left.
-  UnsentBytes unsent_bytes;    ///< The bytes of those messages.
+  Time due = kNever;
+  Fifo<Passing> passing;
+  Bodies bodies;                     ///< Their slots are the items of the link's bodies.
+  SlotMap<1, FairLink::Tag> tags;    ///< The key is the sender.
+  SlotList<IncomingPacket> waiting;  ///< The items of the link's packets.
+  FairLink link;
+
+  static Bodies::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
+};
+
+struct AgentQueues {
+  IncomingLink incoming;
+  OutgoingLink outgoing;
+
   /// When each slower link behind its own would be free if the agent had that link to itself.
   std::map<std::uint64_t, Time> slower_links;
   std::uint64_t serials = 0;
   Time stopped_at = Time::min();  ///< When it last lost its unsent messages.
 
-  /// The copies for agents of its own host that a stop could still lose, by the time at which each has left.
+  /// The parcels for agents of its own host that a stop could still lose, by the time at which each has left.
   std::multimap<Time, std::uint32_t> on_loopback;
   std::map<AgentId, Time> loopback_free;  ///< When the latest copy for each of those agents has left.
-
-  TurnQueue incoming;
-  Time receiving_turn = kNever;
-  SlotMap<2, Arriving> arriving;
-
-  /// The key of a message in `arriving`.
-  static SlotMap<2, Arriving>::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
-  bool has_unsent() const { return !written.empty() || !outgoing.empty(); }
 };
 
 }  // namespace conclave

@@ -140,4 +140,9 @@ void move_to_receiver(const Topology& topology, LinkParcel& parcel) {
   if (parcel.radio) parcel.position += parcel.radio->fate.delay;
 }
 
+void wait_for_slower_receiver(const Topology& topology, LinkParcel& parcel) {
+  const Time received = parcel.head + topology.destinations[index(parcel.to)].down.of(parcel.size);
+  parcel.position += std::max(received - parcel.left, Duration::zero());
+}
+
 }  // namespace conclave

@@ -39,5 +39,7 @@ bool has_slower_receiver(const Topology& topology, AgentId from, AgentId to);
 
 /// Makes `position` the latency of the whole route, for a parcel that has passed all shared queues.
 void move_to_receiver(const Topology& topology, LinkParcel& parcel);
+/// Lets a parcel arrive no sooner than its receiver's link could carry it at the nominal rate.
+void wait_for_slower_receiver(const Topology& topology, LinkParcel& parcel);
 
 }  // namespace conclave

@@ -15,8 +15,22 @@ Duration LinkParcel::pass(Time start, Duration takes, Duration whole) {
   // A slower link lengthens the message's time even on an idle route, which is no wait.
   const Duration longer = std::max(whole - alone, Duration::zero());
   alone += longer;
-  if (!is_last() || lost) return {};
+  if (lost) return {};
   return std::clamp(mean_left() - before - longer, Duration::zero(), kLongestDuration) * count();
+}
+
+void LinkParcel::set_estimate(std::uint32_t rank, Duration lasts) {
+  const auto fresh = std::make_shared<MessagePart>(part->message, rank, part->began, lasts);
+  part = fresh.get();
+  id.copy = rank;
+  if (!is_batch()) {
+    body = fresh;
+    return;
+  }
+
+  const BatchedBroadcast& old = *broadcast;
+  broadcast = std::make_shared<BatchedBroadcast>(
+      BatchedBroadcast{id, old.to, old.host, 0, old.first_leaves, old.turn, fresh, {}, broadcast});
 }
 
 LinkParcel LinkParcel::copy_of_batch(std::size_t receiver, const Colocation& colocation) const {

@@ -1,10 +1,9 @@
-// The unit in which links with a queue carry messages: a packet, a piece of a larger message, or a batch of packets.
+// The unit in which links with a queue carry messages: a packet, a part of a larger message, or a batch of these.
 //
 // A parcel's times are on its sender's clock, which leaves out all latency. So on an idle route they never change, and
 // each queue and the receiver add the latency that lies before them.
 //
-// A piece is a sixteenth of its message, but from 1,500 B to 64 kB, and no message has more than 65,536 pieces. A batch
-// has the copies for one zone, and is divided again at the cards of its receivers.
+// A batch has the copies for one zone, and is divided again at the cards of its receivers.
 #pragma once
 
 #include <algorithm>
@@ -18,21 +17,16 @@
 #include "simulator/engine/colocation.hpp"
 #include "simulator/engine/departure.hpp"
 #include "simulator/engine/network/link_rate.hpp"
+#include "simulator/engine/queues/message_part.hpp"
 
 namespace conclave {
 
-/// A message of at most this size on the wire is one packet. Larger ones cross links in pieces.
-inline constexpr std::uint64_t kPacketBytes = 1500;
-inline constexpr std::uint64_t kPieceBytesMax = 64'000;
+/// A broadcast to fewer receivers travels copy by copy.
+inline constexpr std::uint32_t kBatchedReceiversMin = 64;
+/// A batch takes a link in one turn, so this bounds the error in the order of packets.
+inline constexpr std::uint64_t kBatchBytesMax = 16'000;
 
-/// The size of all pieces of a message but the last. Only a message of over 4 GB has pieces above kPieceBytesMax.
-inline std::uint64_t piece_bytes(std::uint64_t message_bytes) {
-  constexpr std::uint64_t kUsualPieces = 16, kPiecesMax = 65'536;
-  const std::uint64_t usual = std::clamp((message_bytes - 1) / kUsualPieces + 1, kPacketBytes, kPieceBytesMax);
-  return std::max(usual, message_bytes / kPiecesMax);
-}
-
-/// A broadcast of one packet whose copies travel in batches.
+/// A broadcast of one packet or part whose copies travel in batches.
 struct BatchedBroadcast {
   static constexpr std::uint32_t kNoSlot = UINT32_MAX;
 
@@ -45,6 +39,8 @@ struct BatchedBroadcast {
   RecordPtr body;
   /// The receivers behind cards, host by host. Their batches refer to this list until they reach those cards.
   std::vector<AgentId> behind_cards{};
+  /// A revision that a shared link makes has the broadcast of its head, whose lists its batch refers to.
+  std::shared_ptr<const BatchedBroadcast> origin{};
 
   /// Where the windowed executor keeps the broadcast, and when the last copy that it knows of arrives.
   std::uint32_t slot = kNoSlot;
@@ -60,17 +56,17 @@ struct LinkParcel {
   enum class Stage : std::uint8_t {
     travelling,
     judged,   ///< The link rules have been applied at the receiver.
-    through,  ///< It has passed the receiver's link.
+    through,  ///< It is a duplicate of a message that has passed the receiver's link.
   };
 
   CopyId id;
   RecordPtr body{};
-  AgentId to{};              ///< The receiver, or the first one of a batch.
-  std::uint32_t copies = 1;  ///< The number of all receivers of the message.
-  std::uint64_t bytes = 0;   ///< The size of the whole message on the wire.
-  std::uint64_t offset = 0;  ///< The bytes of the message that earlier pieces have.
-  std::uint64_t size = 0;
-  std::uint64_t serial = 0;  ///< It ascends in the order in which parcels leave one sender.
+  const MessagePart* part = nullptr;  ///< The body, or that of the broadcast, if it is a part.
+  AgentId to{};                       ///< The receiver, or the first one of a batch.
+  std::uint32_t copies = 1;           ///< The number of all receivers of the message.
+  std::uint64_t bytes = 0;            ///< The size of the whole message on the wire.
+  std::uint64_t size = 0;             ///< The bytes of this packet or part.
+  std::uint64_t serial = 0;           ///< It ascends in the order in which parcels leave one sender.
 
   Time head{};       ///< When its first bit has entered the latest link.
   Time left{};       ///< When its last bit has passed all links so far.
@@ -83,10 +79,10 @@ struct LinkParcel {
   Duration latency_after{};   ///< The latency up to the far end of the latest trunk.
   std::uint32_t link = 0;
   std::uint16_t next_hop = 0;
+  std::uint8_t limits_passed = 0;  ///< See SharedLinks::enter_limit().
 
   std::uint8_t priority = 0;
   Stage stage = Stage::travelling;
-  bool is_transfer = false;
   /// A lost parcel goes on without using links, so that the receiver can record the loss.
   std::optional<DropReason> lost{};
   std::shared_ptr<const RadioCopy> radio{};  ///< It is null unless agents have positions.
@@ -98,23 +94,19 @@ struct LinkParcel {
   Time first_left{};
   Time own_link_left{};  ///< When the last copy has passed the sender's own link.
 
-  bool is_packet() const { return bytes <= kPacketBytes && !is_transfer; }
-  bool is_last() const { return offset + size == bytes; }
+  bool is_transfer() const { return part && part->message.is_transfer; }
+  /// True for a head or a revision.
+  bool is_estimate() const { return part && !part->is_last_packet(); }
   bool is_batch() const { return !receivers.empty(); }
   std::int64_t count() const { return is_batch() ? std::ssize(receivers) : 1; }
   std::uint64_t bytes_on_links() const { return lost ? 0 : size * static_cast<std::uint64_t>(count()); }
   Duration spacing() const { return count() > 1 ? (left - first_left) / (count() - 1) : Duration(); }
 
-  /// How long a link takes for the parcel. The times of a message's pieces add up to exactly that of the whole.
-  Duration crossing(const LinkRate& rate, Time begins) const {
-    const LinkRate::Period period = rate.at(begins);
-    const Duration steady = period.rate.of(offset + bytes_on_links()) - period.rate.of(offset);
-    return begins + steady <= period.until ? steady : rate.crossing(bytes_on_links(), begins);
-  }
-
   /// Records the passage of a link from `start` on, on the sender's clock. `whole` is the time that the link would need
   /// for the whole message. Returns by how much the link delays the messages that this parcel completes, in all.
   Duration pass(Time start, Duration takes, Duration whole);
+  /// Replaces a head by one with another estimate, or by a revision.
+  void set_estimate(std::uint32_t rank, Duration lasts);
   /// The copy of a batch for the receiver at this position.
   LinkParcel copy_of_batch(std::size_t receiver, const Colocation& colocation) const;
   /// Moves the first receivers of a batch into a batch of their own, and lets this one begin with its next copy.
@@ -129,7 +121,7 @@ inline Time free_after(Time start, Duration takes) {
 }
 
 /// The events of queues that have no parcel. The kind is stored in the entry's field `copy`.
-enum class QueueEvent : std::uint8_t { sending_turn, receiving_turn, loopback, backlog, crash, shared_links };
+enum class QueueEvent : std::uint8_t { sending, receiving, loopback, backlog, crash, shared_links };
 
 inline QueueEntry queue_entry(QueueEvent event, Time time, AgentId at, std::uint64_t number = 0) {
   return {.time = time,
@@ -140,18 +132,12 @@ inline QueueEntry queue_entry(QueueEvent event, Time time, AgentId at, std::uint
           .number = number};
 }
 
-/// The event of a parcel at its receiver. A packet arrives with its last bit, in the same order as one that needs no
-/// parcel. A piece arrives with its first.
+/// The event of a parcel at its receiver. It arrives with its last bit, in the same order as a packet that needs none.
 inline QueueEntry arrival_entry(const LinkParcel& parcel) {
-  const bool is_through = parcel.stage == LinkParcel::Stage::through;
-  const Time time = (parcel.is_packet() || is_through ? parcel.left : parcel.head) + parcel.position;
-  QueueEntry entry = parcel.id.entry(Occurrence::arrival, std::min(time, kFarFuture), parcel.to);
+  const Time time = std::min(parcel.left + parcel.position, kFarFuture);
+  QueueEntry entry = parcel.id.entry(Occurrence::arrival, time, parcel.to);
   entry.lost = QueueEntry::kOfQueues;
-  entry.local = is_through || !parcel.is_packet();  // It does not join the packets on the receiver's link.
-
-  // Two pieces of one message can meet in an instant only if one of them was delayed by a rule or is lost.
-  if (!parcel.is_packet() && !is_through)
-    entry.copy = static_cast<std::uint8_t>(2 * static_cast<int>(parcel.stage) + (parcel.is_last() ? 1 : 0));
+  entry.local = parcel.stage == LinkParcel::Stage::through;  // It does not join the packets on the receiver's link.
   return entry;
 }
 

@@ -1,4 +1,7 @@
-// Parcels at their receiver: the link rules and outages that affect them, and the receiver's own link.
+// Parcels and parts at their receiver: the link rules, the outages and the distances that affect them.
+//
+// The link rules decide about a large message at its head. Its other parts get the same delay, and its last packet can
+// only meet a partition or an outage that has begun since.
 
 #include <algorithm>
 #include <utility>
@@ -8,255 +11,184 @@
 
 namespace conclave {
 
-namespace {
-
-/// A link takes a piece from its first bit on, so bytes that arrive after a change of its rate would pass at the old
-/// one. This leaves the piece the bytes that arrive before that time, and returns the others.
-std::optional<LinkParcel> split_at_arrival(LinkParcel& piece, Time at) {
-  if (at >= piece.left + piece.position || at <= piece.head + piece.position) return std::nullopt;
-
-  __extension__ using Wide = __int128;
-  const Time split = at - piece.position;
-  const auto early =
-      static_cast<std::uint64_t>(Wide{piece.size} * (split - piece.head).count() / (piece.left - piece.head).count());
-  if (early == 0) return std::nullopt;
-
-  LinkParcel rest = piece;
-  rest.offset += early;
-  rest.size -= early;
-  rest.head = piece.left = split;
-  piece.size = early;
-  return rest;
-}
-
-}  // namespace
-
 void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
-  if (parcel.stage == LinkParcel::Stage::through) return on_through(to, std::move(parcel));
-  if (parcel.is_packet()) return on_packet(to, std::move(parcel));
-  if (links_.is_cancelled(parcel)) return;
-
-  if (judges_pieces_ && !parcel.is_transfer && parcel.stage == LinkParcel::Stage::travelling) {
-    parcel.stage = LinkParcel::Stage::judged;
-    if (const Duration delay = judge_piece(to, parcel); delay > Duration::zero()) {
-      parcel.position += delay;
-      return driver_.post(std::move(parcel));
-    }
+  if (parcel.stage == LinkParcel::Stage::through) {
+    const auto lost = to.running ? std::nullopt : std::optional(DropReason::host_off);
+    return driver_.hand_over(to, {parcel.id, parcel.body}, lost);
   }
 
-  if (!to.running && !parcel.lost) parcel.lost = DropReason::host_off;
-  if (parcel.lost) {
-    parcel.stage = LinkParcel::Stage::through;
-    if (parcel.is_last()) driver_.post(std::move(parcel));
-    return;
-  }
-
-  const Time rate_changes = simulation_.network.downlink_rate(simulation_.topology, to).at(now_).until;
-  if (std::optional<LinkParcel> rest = split_at_arrival(parcel, rate_changes)) driver_.post(std::move(*rest));
-
-  if (to.receives_in_turns || to.downlink.free_at() > now_) {
-    enqueue_incoming(to, std::move(parcel));
-  } else {
-    pass_own_link(to, std::move(parcel));
-  }
+  if (!parcel.part) return on_packet(to, std::move(parcel));
+  on_part(to, {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
+               parcel.stage == LinkParcel::Stage::judged});
 }
 
 void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
   const Network& network = simulation_.network;
   const Feed feed{std::min(packet.left - packet.head, links_.packet_presence_max())};
 
-  if (judges_pieces_ && packet.stage == LinkParcel::Stage::travelling) {
+  if (judges_ && packet.stage == LinkParcel::Stage::travelling) {
     const Envelope envelope = packet.id.envelope(to.id, packet.head, packet.left);
     const Fate fate = network.link_faults.any() ? network.link_faults.judge(*packet.body, envelope) : Fate();
     if (network.logs_departure(simulation_.meters, envelope.departs, envelope.left, fate.lost.has_value()))
       simulation_.network.departures.add(envelope);
 
-    if (!packet.lost) packet.lost = outage_on_route(to, packet, packet.head);
+    const TimeWindow leaving{packet.head, packet.left};
+    if (!packet.lost) packet.lost = outage_on_route(to, packet.id, leaving);
     if (!packet.lost) packet.lost = fate.lost;
-    packet.lost = either_loss(packet.lost, loss_by_distance(packet, packet.head));
+    packet.lost = either_loss(packet.lost, loss_by_distance(packet.radio.get(), to.id, leaving));
     packet.stage = LinkParcel::Stage::judged;
     packet.position += fate.delay;
-    post_duplicates(packet, fate);
+    if (!packet.lost) post_duplicates(packet, fate.copies, fate.gap);
     if (fate.delay > Duration::zero()) return driver_.post(std::move(packet));
   }
 
   const Duration arriving = std::max(feed.lasts, simulation_.topology.destinations[index(to.id)].down.of(packet.bytes));
-  if (judges_pieces_ && !packet.lost && misses_beginning(simulation_.topology, to.host, now_ - arriving, now_))
+  if (judges_ && !packet.lost && misses_beginning(simulation_.topology, to.host, now_ - arriving, now_))
     packet.lost = DropReason::host_off;
   driver_.receive(to, {packet.id, packet.body}, packet.bytes, feed, packet.lost);
 }
 
-void QueuedTransport::post_duplicates(const LinkParcel& original, const Fate& fate) {
-  if (original.lost) return;
-  for (std::uint32_t copy = 1; copy <= fate.copies; copy++) {
+void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap) {
+  for (std::uint32_t copy = 1; copy <= duplicates; copy++) {
     LinkParcel duplicate = original;
     duplicate.id.copy = copy;
-    duplicate.position += fate.gap * copy;
+    duplicate.position += gap * copy;
     metrics_.messages_duplicated++;
     driver_.post(std::move(duplicate));
   }
 }
 
-/// Why an outage has lost a message between `leaves` and the arrival of this parcel, if one has.
-std::optional<DropReason> QueuedTransport::outage_on_route(const Agent& to, const LinkParcel& parcel,
-                                                           Time leaves) const {
+/// Why an outage has lost a message that left during this time and arrives now, if one has.
+std::optional<DropReason> QueuedTransport::outage_on_route(const Agent& to, const CopyId& id,
+                                                           TimeWindow leaving) const {
   if (!simulation_.topology.outages.any()) return std::nullopt;
-  return loss(simulation_.topology, simulation_.agents[parcel.id.from], to,
-              {parcel.id.departed, leaves, parcel.left, parcel.left + parcel.position});
+  return loss(simulation_.topology, simulation_.agents[id.from], to, {id.departed, leaving.from, leaving.until, now_});
 }
 
 /// Requires that the message has arrived, so that its times are in the past.
-std::optional<DropReason> QueuedTransport::loss_by_distance(const LinkParcel& parcel, Time leaves) const {
-  if (!parcel.radio) return std::nullopt;
-  const auto& [signal, fate, slack] = *parcel.radio;
+std::optional<DropReason> QueuedTransport::loss_by_distance(const RadioCopy* radio, AgentId to,
+                                                            TimeWindow leaving) const {
+  if (!radio) return std::nullopt;
+  const auto& [signal, fate, slack] = *radio;
   Mobility& mobility = *simulation_.network.mobility;
-  const Time left = std::min(parcel.left, now_);
+  const Time left = std::min(leaving.until, now_);
   if (signal.range == 0 || !mobility.may_exceed(slack, left - signal.queued)) return fate.lost;
-  return mobility.loss(signal, parcel.to, {leaves, left}, fate.lost);
+  return mobility.loss(signal, to, {leaving.from, left}, fate.lost);
 }
 
-/// The link rules decide about a message at its first piece. Later pieces can only meet a partition or an outage.
-/// Returns the delay of the message.
-Duration QueuedTransport::judge_piece(const Agent& to, LinkParcel& piece) {
-  const LinkFaults& faults = simulation_.network.link_faults;
-  auto& arriving = queues_of(to).arriving;
-  const auto key = AgentQueues::key_of(piece.id);
-  AgentQueues::Arriving* known = arriving.find(key);
-
-  if (piece.offset == 0) {
-    const Envelope envelope = piece.id.envelope(to.id, piece.head, piece.left);
-    const Fate fate = faults.any() ? faults.judge(*piece.body, envelope) : Fate();
-    known = &arriving.at_slot(arriving.insert(key, {envelope, fate, now_ + fate.delay}).first);
-  } else if (!known) {
-    piece.lost = DropReason::host_off;  // A stop has lost the first piece, or reported the loss already.
-    return {};
-  } else if (faults.any() && !known->fate.lost) {
-    const Envelope so_far = piece.id.envelope(to.id, known->envelope.leaves, piece.left);
-    known->fate.lost = faults.interruption(*piece.body, so_far);
-    if (known->fate.lost) known->envelope = so_far;
-  }
-
-  AgentQueues::Arriving& message = *known;
-  if (!message.outage) message.outage = piece.lost ? piece.lost : outage_on_route(to, piece, message.envelope.leaves);
-  piece.lost = message.outage ? message.outage : message.fate.lost;
-  return message.fate.delay;
-}
-
-void QueuedTransport::queue_incoming(Time now, Agent& to, const Carried& message, std::uint64_t bytes) {
+void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, std::optional<Duration> feed) {
   now_ = now;
-  enqueue_incoming(to, {.id = message.id,
-                        .body = message.body,
-                        .to = to.id,
-                        .bytes = bytes,
-                        .size = bytes,
-                        .head = now,
-                        .left = now,
-                        .alone = kLongestDuration});
-}
+  const MessagePart& part = *MessagePart::of(*carried.body);
+  PartArrival arrival{part, carried.body, part.is_last_packet() ? feed.value_or(part.lasts) : Duration(), part.alone,
+                      now};
 
-/// A packet arrives with its last bit, so pieces of a later message may be there already.
-void QueuedTransport::enqueue_incoming(Agent& to, LinkParcel&& arrived) {
-  AgentQueues& queues = queues_of(to);
-  const std::uint32_t slot = parcels_.put(std::move(arrived));
-  const LinkParcel& parcel = parcels_[slot];
-  const TurnQueue::Item item{slot, parcel.is_last() ? 1U : 0U, parcel.size, parcel.id.number, now_};
-  const FlowKey flow = flow_of(parcel, 0);
-  if (!parcel.is_packet()) {
-    queues.incoming.add(flow, 0, item);
-  } else if (queues.incoming.has(flow)) {
-    queues.incoming.insert(flow, item);
-  } else {
-    queues.incoming.add_to_lane(item);
-  }
+  // Only the link rules need the time on the sender's clock.
+  if (judges_) {
+    const Topology& topology = simulation_.topology;
+    const std::uint32_t from_host = topology.destinations[index(carried.id.from)].host;
+    arrival.left -= topology.routes.latency(from_host, to.host);
+    if (part.message.radio) arrival.left -= part.message.radio->fate.delay;
 
-  if (std::exchange(to.receives_in_turns, true)) return;
-  queues.receiving_turn = to.downlink.free_at();
-  driver_.remind(queue_entry(QueueEvent::receiving_turn, queues.receiving_turn, to.id));
-}
-
-void QueuedTransport::on_receiving_turn(Agent& to) {
-  AgentQueues& queues = queues_of(to);
-  if (queues.receiving_turn != now_) return;
-
-  while (!queues.incoming.empty() && to.downlink.free_at() <= now_) {
-    LinkParcel parcel = parcels_.take(queues.incoming.choose().slot);
-    if (links_.is_cancelled(parcel)) {
-      queues.incoming.discard();
-      continue;
+    if (part.is_last_packet()) {
+      arrival.left -=
+          std::max(topology.destinations[index(to.id)].down.of(kPacketBytes) - arrival.feed, Duration::zero());
+    } else if (part.is_head() && !topology.routes.meets_shared_queue[from_host]) {
+      arrival.left = part.began;
     }
-    queues.incoming.serve(parcel.size);
-    pass_own_link(to, std::move(parcel));
   }
-
-  if (const auto next = queues.incoming.look_ahead()) parcels_.prefetch(*next);
-  to.receives_in_turns = !queues.incoming.empty();
-  queues.receiving_turn = to.receives_in_turns ? to.downlink.free_at() : kNever;
-  if (to.receives_in_turns) driver_.remind(queue_entry(QueueEvent::receiving_turn, queues.receiving_turn, to.id));
+  on_part(to, arrival);
 }
 
-/// Requires that the link is free.
-void QueuedTransport::pass_own_link(Agent& to, LinkParcel&& parcel) {
-  const LinkRate rate = simulation_.network.downlink_rate(simulation_.topology, to);
-  const Duration takes = parcel.crossing(rate, now_);
-  to.downlink.occupy(now_, takes, now_ - presence_max(simulation_.network, to));
-  to.receiving.busy += takes;
+void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
+  const MessagePart& part = arrival.part;
+  const WholeMessage& message = part.message;
+  if (message.is_transfer && links_.is_cancelled(message.id)) return;
 
-  if (!parcel.is_transfer && off_during(simulation_.topology.outages.downlinks, to.host, now_, now_ + takes)) {
-    AgentQueues::Arriving* known = queues_of(to).arriving.find(AgentQueues::key_of(parcel.id));
-    std::optional<DropReason>& loss = !known || parcel.is_packet() ? parcel.lost : known->outage;
-    loss = DropReason::link_off;
+  IncomingLink& downlink = queues_of(to).incoming;
+  const auto key = IncomingLink::key_of(message.id);
+  const bool is_first = part.is_head() || !message.has_body();
+  const std::uint32_t slot = is_first ? downlink.bodies.insert(key, {.outage = to.outage}).first : 0;
+  IncomingBody* incoming = is_first ? &downlink.bodies.at_slot(slot) : downlink.bodies.find(key);
+  if (!incoming) {
+    // Its sender has stopped before the head could leave.
+    if (part.is_last_packet()) driver_.hand_over(to, {message.id, message.body}, DropReason::host_off);
+    return;
   }
-  if (!parcel.is_last()) return;
 
-  // The radio needs the times at which the message left, so the wait is added to the latency.
-  const Time head = parcel.head, left = parcel.left;
-  const Duration waited = parcel.pass(now_ - parcel.position, takes, rate.at(now_).rate.of(parcel.bytes));
-  parcel.position += parcel.left - left;
-  parcel.head = head;
-  parcel.left = left;
+  if (judges_ && !message.is_transfer && !arrival.is_judged) {
+    if (part.is_head()) judge_head(to, arrival, *incoming);
+    if (part.is_last_packet()) arrival.lost = judge_last_packet(to, arrival, *incoming);
+    const bool is_over = part.is_last_packet() ? arrival.lost == DropReason::host_off : incoming->lost.has_value();
+    if (incoming->delay > Duration::zero() && !is_over) return hold_back(to, arrival, incoming->delay);
+  }
+  if (now_ < to.postponed_until && !arrival.lost)
+    if (const Time earliest = driver_.behind_postponed(message.id.from, to); earliest > now_)
+      return hold_back(to, arrival, earliest - now_);
 
-  to.copies_accepted++;
-  to.receiving.waited += waited;
-  simulation_.meters.note_downlink_wait(to, waited);
-  parcel.stage = LinkParcel::Stage::through;
-  driver_.post(std::move(parcel));
+  if (part.is_head()) {
+    if (!to.running) incoming->lost = DropReason::host_off;
+    if (!incoming->lost) begin_body(to, part, slot);
+    return;
+  }
+
+  const bool has_missed_bits = !to.running || incoming->outage != to.outage;
+  if (!part.is_last_packet()) {
+    if (has_missed_bits || incoming->body == FairLink::kNoBody) return;
+    open_downlink(to, now_).link.revise(incoming->body, std::min(now_ + part.lasts, kFarFuture));
+    return serve_downlink(to);
+  }
+
+  if (!arrival.lost) arrival.lost = incoming->lost;
+  if (!arrival.lost && !has_missed_bits) return end_body(to, arrival, *incoming);
+  withdraw_body(to, message.id);
+  const bool is_off = !to.running || (!arrival.lost && has_missed_bits);
+  driver_.hand_over(to, {message.id, message.body}, is_off ? DropReason::host_off : arrival.lost);
 }
 
-/// The last piece of a message has passed the receiver's link, or would have.
-void QueuedTransport::on_through(Agent& to, LinkParcel&& parcel) {
-  if (!judges_pieces_ || parcel.is_transfer) return driver_.hand_over(to, {parcel.id, parcel.body}, parcel.lost);
+void QueuedTransport::judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const {
+  const WholeMessage& message = head.part.message;
+  const LinkFaults& faults = simulation_.network.link_faults;
+  const Fate fate =
+      faults.any() ? faults.judge(*message.body, message.id.envelope(to.id, head.left, head.left)) : Fate();
 
-  auto& arriving = queues_of(to).arriving;
-  const auto key = AgentQueues::key_of(parcel.id);
-  const AgentQueues::Arriving* known = arriving.find(key);
-  const Time first_arrival = known ? known->first_arrival : parcel.is_packet() ? parcel.head : now_;
-  if (!to.running || off_during(simulation_.topology.outages.hosts, to.host, first_arrival, now_))
-    parcel.lost = DropReason::host_off;
-
-  if (known) {
-    const auto& [envelope, fate, first, outage] = *known;
-    if (simulation_.network.logs_departure(simulation_.meters, envelope.departs, envelope.left, fate.lost.has_value()))
-      simulation_.network.departures.add(envelope);
-    parcel.lost = either_loss(parcel.lost ? parcel.lost : outage, loss_by_distance(parcel, envelope.leaves));
-    post_duplicates(parcel, fate);
-    arriving.erase(key);
-  }
-  driver_.hand_over(to, {parcel.id, parcel.body}, parcel.lost);
+  incoming.leaves = head.left;
+  incoming.delay = fate.delay;
+  incoming.gap = fate.gap;
+  incoming.duplicates = fate.copies;
+  incoming.lost = head.lost ? head.lost : outage_on_route(to, message.id, {head.left, head.left});
+  if (!incoming.lost) incoming.lost = fate.lost;
 }
 
-void QueuedTransport::drop_incoming(Agent& to) {
-  AgentQueues& queues = queues_of(to);
-  to.receives_in_turns = false;
-  queues.receiving_turn = kNever;
+/// Returns why the message is lost, if it is.
+std::optional<DropReason> QueuedTransport::judge_last_packet(const Agent& to, const PartArrival& last,
+                                                             const IncomingBody& incoming) {
+  const WholeMessage& message = last.part.message;
+  Network& network = simulation_.network;
+  const TimeWindow leaving{incoming.leaves, std::max(last.left, incoming.leaves)};
+  Envelope envelope = message.id.envelope(to.id, leaving.from, leaving.until);
 
-  for (const TurnQueue::Item& item : queues.incoming.take_all()) {
-    const LinkParcel parcel = parcels_.take(item.slot);
-    if (!parcel.is_last() || parcel.is_transfer) continue;
-    to.copies_accepted++;
-    to.receiving.waited += now_ - item.since;
-    queues.arriving.erase(AgentQueues::key_of(parcel.id));
-    driver_.hand_over(to, {parcel.id, parcel.body}, DropReason::host_off);
-  }
+  std::optional<DropReason> by_rule = incoming.lost;
+  if (!by_rule && network.link_faults.any()) by_rule = network.link_faults.interruption(*message.body, envelope);
+  if (incoming.lost || !by_rule) envelope.left = envelope.leaves;
+  if (network.logs_departure(simulation_.meters, envelope.departs, envelope.left, by_rule.has_value()))
+    network.departures.add(envelope);
+
+  const std::optional<DropReason> outage = last.lost ? last.lost : outage_on_route(to, message.id, leaving);
+  return either_loss(outage ? outage : by_rule, loss_by_distance(message.radio.get(), to.id, leaving));
+}
+
+/// Lets a part arrive again after a delay, when the link rules will leave it alone.
+void QueuedTransport::hold_back(const Agent& to, const PartArrival& arrival, Duration delay) {
+  driver_.post({.id = arrival.part.message.id.with_copy(arrival.part.rank),
+                .body = arrival.record,
+                .part = &arrival.part,
+                .to = to.id,
+                .head = now_ - arrival.feed,
+                .left = now_,
+                .alone = arrival.alone,
+                .position = delay,
+                .stage = LinkParcel::Stage::judged,
+                .lost = arrival.lost});
 }
 
 }  // namespace conclave

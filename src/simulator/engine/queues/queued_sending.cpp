@@ -1,4 +1,4 @@
-// The sender's own link: its queue, the pieces of large messages, and the batches of broadcasts.
+// How packets and parts leave their sender: over the loopback, without a parcel, singly or in batches.
 
 #include <algorithm>
 #include <memory>
@@ -14,18 +14,6 @@
 namespace conclave {
 
 namespace {
-
-/// A broadcast to fewer receivers travels copy by copy.
-constexpr std::uint32_t kBatchedReceiversMin = 64;
-/// A batch takes a link in one turn, so this bounds the error in the order of packets.
-constexpr std::uint64_t kBatchBytesMax = 16'000;
-
-/// A message of a few packets begins with its remainder. At its end, one further byte would wait for a whole round of
-/// turns, and a message of 1,501 B would take 40% longer than one of 1,500 B.
-std::uint64_t next_piece_bytes(const LinkParcel& message) {
-  const std::uint64_t usual = piece_bytes(message.bytes), rest = message.bytes - message.offset;
-  return usual == kPacketBytes ? (rest - 1) % usual + 1 : std::min(usual, rest);
-}
 
 /// Adds the receivers of one class to `behind_cards`, but for those of the sender's host, and returns them. The hosts
 /// are in the order in which their first copies leave.
@@ -48,57 +36,36 @@ std::span<const AgentId> list_by_host(BatchedBroadcast& broadcast, std::span<con
 bool QueuedTransport::queue_if_needed(Time now, Agent& from, const Departure& departure) {
   now_ = now;
   prepare_routes(from, departure);
-  if (may_reserve(from, departure)) return false;
-
   const MessagePriorities* priorities = simulation_.network.priorities.get();
   const std::uint8_t priority = priorities ? priorities->of(*departure.body) : 0;
-  const std::uint32_t copies = departure.to.count(from.id);
-  departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
-    if (is_local(from, to)) return send_locally(from, departure, to);
-    LinkParcel message = parcel_of(departure, to);
-    message.copies = copies;
-    message.priority = priority;
-    write(from, std::move(message));
-  });
-  ask_for_sending_turn(from);
+  if (may_reserve(from, departure, priority)) return false;
+
+  write(from, departure, priority);
   return true;
 }
 
-void QueuedTransport::send_packets(Agent& from, const Departure& departure) {
-  if (!simulation_.topology.routes.meets_shared_queue[from.host]) return driver_.launch(from, departure);
-  if (send_in_batches(from, departure)) return;
+/// `bundle` is null for a message that has not waited. Otherwise its copies for the sender's host have left, and its
+/// backlog is known.
+void QueuedTransport::send_packets(Agent& from, const Departure& departure, const Bundle* bundle) {
+  const bool is_transfer = bundle && bundle->message.is_transfer;
+  const bool skips_mates =
+      bundle && links_.colocation().most() > 1 && remote_copies(from, departure.to) < departure.to.count(from.id);
+  if (!simulation_.topology.routes.meets_shared_queue[from.host] && !is_transfer && !skips_mates)
+    return driver_.launch(from, departure);
+  if (send_in_batches(from, departure, bundle)) return;
 
   const std::uint32_t copies = departure.to.count(from.id);
   departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
-    if (is_local(from, to)) return send_locally(from, departure, to);
-    LinkParcel packet = parcel_of(departure, to);
+    if (is_local(from, to)) {
+      if (!bundle) send_locally(from, departure, to);
+      return;
+    }
+
+    LinkParcel packet = parcel_of(departure, to, bundle);
     packet.copies = copies;
-    expect_slower_link(from, to, packet.bytes, std::max(packet.id.departed, from.uplink_free));
+    if (!bundle) expect_slower_link(from, to, packet.size, std::max(packet.id.departed, from.uplink_free));
     reserve_packet(from, std::move(packet));
   });
-}
-
-void QueuedTransport::send_transfer(Time now, Agent& from, const Departure& departure) {
-  now_ = now;
-  simulation_.topology.look_up_if_new(from.host, simulation_.agents[departure.to.only()].host);
-
-  const MessagePriorities* priorities = simulation_.network.priorities.get();
-  AgentQueues& queues = queues_of(from);
-  const std::uint32_t slot =
-      queues.copies.add({.id = departure.id,
-                         .body = departure.body,
-                         .to = departure.to.only(),
-                         .bytes = departure.bytes,
-                         .priority = priorities ? priorities->of(*departure.body) : std::uint8_t{0},
-                         .is_transfer = true});
-  enqueue_outgoing(queues, slot);
-  ask_for_sending_turn(from);
-}
-
-std::uint64_t QueuedTransport::unsent_bytes(const Agent& from, std::optional<AgentId> to) const {
-  const AgentQueues* queues = simulation_.network.agent_queues[index(from.id)].get();
-  if (!queues) return 0;
-  return to ? queues->unsent_bytes.to(*to) : queues->unsent_bytes.total();
 }
 
 /// The routes decide whether a host has an access link, so all must be known before the first copy enters it. Rules
@@ -114,10 +81,11 @@ void QueuedTransport::prepare_routes(const Agent& from, const Departure& departu
   });
 }
 
-bool QueuedTransport::may_reserve(const Agent& from, const Departure& departure) {
-  if (departure.bytes > kPacketBytes || simulation_.network.priorities) return false;
+/// Nothing can overtake a packet of the highest priority, so its time is known if nothing waits before it.
+bool QueuedTransport::may_reserve(const Agent& from, const Departure& departure, std::uint8_t priority) const {
+  if (departure.bytes > kPacketBytes || priority < links_.highest_priority()) return false;
   const auto& queues = simulation_.network.agent_queues[index(from.id)];
-  if (queues && (queues->has_unsent() || !queues->on_loopback.empty())) return false;
+  if (queues && (queues->outgoing.has_unsent() || !queues->on_loopback.empty())) return false;
   if (!from.process || !from.process->may_lose_unsent()) return true;
 
   const Time begins = std::max(departure.id.departed, from.uplink_free);
@@ -125,13 +93,30 @@ bool QueuedTransport::may_reserve(const Agent& from, const Departure& departure)
   return !from.process->may_stop_by(begins + takes);
 }
 
-/// The whole message for one receiver. Requires that it is the latest transmission.
-LinkParcel QueuedTransport::parcel_of(const Departure& departure, AgentId to) const {
-  LinkParcel parcel{
-      .id = departure.id, .body = departure.body, .to = to, .bytes = departure.bytes, .size = departure.bytes};
-  if (Mobility* mobility = simulation_.network.mobility.get())
-    parcel.radio = std::make_shared<const RadioCopy>(RadioCopy::latest(*mobility, to));
-  return parcel;
+/// True if an outage or a crash could lose the agent's unsent messages up to this time.
+bool QueuedTransport::may_stop_by(const Agent& from, Time time) const {
+  return simulation_.topology.next_outage(from) <= time ||
+         (from.process && from.process->may_lose_unsent() && from.process->may_stop_by(time));
+}
+
+/// The copy of the latest transmission for this receiver, if agents have positions.
+std::shared_ptr<const RadioCopy> QueuedTransport::latest_radio(AgentId to) const {
+  Mobility* mobility = simulation_.network.mobility.get();
+  return mobility ? std::make_shared<const RadioCopy>(RadioCopy::latest(*mobility, to)) : nullptr;
+}
+
+/// The packet or part for one receiver. Without a bundle, it must be the latest transmission.
+LinkParcel QueuedTransport::parcel_of(const Departure& departure, AgentId to, const Bundle* bundle) const {
+  const MessagePart* part = bundle ? MessagePart::of(*departure.body) : nullptr;
+  return {.id = departure.id,
+          .body = departure.body,
+          .part = part,
+          .to = to,
+          .bytes = part ? part->message.bytes : departure.bytes,
+          .size = departure.bytes,
+          .alone = part ? part->alone : Duration(),
+          .priority = bundle ? bundle->message.priority : links_.highest_priority(),
+          .radio = bundle ? bundle->message.radio : latest_radio(to)};
 }
 
 /// The sender keeps a copy for its own host until that has left, if a stop could lose it meanwhile.
@@ -147,10 +132,9 @@ void QueuedTransport::send_locally(Agent& from, const Departure& departure, Agen
   const bool is_spared = departure.bytes <= kPacketBytes && left <= departure.id.departed;
   const Duration takes = simulation_.network.loopbacks.of(from.host).rate.of(departure.bytes);
   left = std::min(std::max(left, departure.id.departed) + takes, kFarFuture);
-  const bool may_stop = outage <= left || (may_crash && from.process->may_stop_by(left));
-  if (queues.on_loopback.empty() && (is_spared || !may_stop)) return launch_locally(from, copy);
+  if (queues.on_loopback.empty() && (is_spared || !may_stop_by(from, left))) return launch_locally(from, copy);
 
-  queues.on_loopback.emplace(left, parcels_.put(parcel_of(departure, to)));
+  queues.on_loopback.emplace(left, parcels_.put(parcel_of(departure, to, nullptr)));
   from.sends_through_queues = true;
   driver_.remind(queue_entry(QueueEvent::loopback, left, from.id));
 }
@@ -168,28 +152,6 @@ void QueuedTransport::on_loopback(Agent& from) {
     const LinkParcel copy = parcels_.take(waiting.extract(waiting.begin()).mapped());
     launch_locally(from, {copy.id, copy.bytes, Recipients::one(copy.to), copy.body, {}, copy.radio.get()});
   }
-}
-
-/// Puts a copy into the send buffer, from which it enters the queue when its step ends.
-void QueuedTransport::write(Agent& from, LinkParcel&& message) {
-  AgentQueues& queues = queues_of(from);
-  const Time begins = std::max({message.id.departed, from.uplink_free, queues.outgoing_until});
-  queues.outgoing_until = std::min(begins + serialisation(simulation_, from, message.bytes, begins), kFarFuture);
-  from.held_until = std::max(from.held_until, queues.outgoing_until);
-  queues.unsent_bytes.add(message.to, message.bytes);
-
-  // Until the message is sent, `left` holds the estimate for its slowest link.
-  message.left = expect_slower_link(from, message.to, message.bytes, begins);
-  queues.written.push(queues.copies.add(std::move(message)));
-}
-
-void QueuedTransport::enqueue_outgoing(AgentQueues& queues, std::uint32_t slot) {
-  const LinkParcel message = queues.copies.parcel(slot);
-  const FlowKey flow = flow_of(message, message.priority);
-  const TurnQueue::Item item{slot, 1, message.bytes - message.offset, message.id.number, message.id.departed};
-  if (message.is_packet() && !simulation_.network.priorities && !queues.outgoing.has(flow))
-    return queues.outgoing.add_to_lane(item);
-  queues.outgoing.add(flow, message.priority, item);
 }
 
 /// Adds bytes to the sender's backlog if their route is slower than its own link, and returns when they would have
@@ -212,109 +174,29 @@ Time QueuedTransport::expect_slower_link(Agent& from, AgentId to, std::uint64_t 
   return free_at;
 }
 
-void QueuedTransport::ask_for_sending_turn(Agent& from) {
-  AgentQueues& queues = queues_of(from);
-  from.sends_through_queues = from.always_queues || queues.has_unsent() || !queues.on_loopback.empty();
-  if (!queues.has_unsent()) return;
-
-  const Time ready = queues.outgoing.empty() ? queues.copies.departed(queues.written.front()) : now_;
-  const Time due = std::max({now_, ready, from.uplink_free});
-  if (due >= queues.sending_turn) return;
-  queues.sending_turn = due;
-  driver_.remind(queue_entry(QueueEvent::sending_turn, due, from.id));
-}
-
-void QueuedTransport::on_sending_turn(Agent& from) {
-  AgentQueues& queues = queues_of(from);
-  if (queues.sending_turn != now_) return;
-  queues.sending_turn = kNever;
-  while (!queues.written.empty() && queues.copies.departed(queues.written.front()) <= now_)
-    enqueue_outgoing(queues, queues.written.pop());
-
-  while (!queues.outgoing.empty() && from.uplink_free <= now_) {
-    const std::uint32_t slot = queues.outgoing.choose().slot;
-    LinkParcel message = queues.copies.parcel(slot);
-    if (links_.is_cancelled(message)) {
-      queues.outgoing.discard();
-      queues.copies.remove(slot);
-    } else if (message.is_packet()) {
-      queues.outgoing.serve(message.bytes);
-      queues.copies.remove(slot);
-      send_queued_packet(from, std::move(message));
-    } else {
-      send_piece(from, slot, std::move(message));
-    }
-  }
-
-  if (const auto next = queues.outgoing.look_ahead()) queues.copies.prefetch(*next);
-  ask_for_sending_turn(from);
-}
-
-void QueuedTransport::send_queued_packet(Agent& from, LinkParcel&& packet) {
-  queues_of(from).unsent_bytes.remove(packet.to, packet.bytes);
-  from.uplink_free = now_;
-  if (simulation_.topology.routes.meets_shared_queue[from.host]) return reserve_packet(from, std::move(packet));
-
-  // A broadcast counts with the mean wait of its copies.
-  const Duration waited = from.sending.waited;
-  driver_.launch(from, {packet.id, packet.bytes, Recipients::one(packet.to), packet.body, {}, packet.radio.get()});
-  from.sending.waited = waited + (from.sending.waited - waited) / packet.copies;
-  simulation_.meters.long_queues.add(
-      from.id, {now_ - packet.id.departed, LongQueues::Place::uplink, from.id, 0, packet.priority});
-}
-
-/// Sends the next piece of the message that the queue has chosen. `piece` comes as the parcel of that slot.
-void QueuedTransport::send_piece(Agent& from, std::uint32_t slot, LinkParcel&& piece) {
-  AgentQueues& queues = queues_of(from);
-  const Time through_slowest_link = piece.left;
-  piece.size = next_piece_bytes(piece);
-  const Duration takes = piece.crossing(simulation_.network.uplink_rate(simulation_.topology, from), now_);
-  piece.head = now_;
-  piece.left = std::min(now_ + takes, kFarFuture);
-  piece.alone += takes;
-
-  queues.copies.advance(slot, piece.size, takes);
-  queues.outgoing.serve(piece.size);
-  from.uplink_free = free_after(now_, takes);
-  from.sending.busy += takes;
-
-  if (!piece.is_transfer) {
-    queues.unsent_bytes.remove(piece.to, piece.size);
-  } else if (!queues.unsent_bytes.empty()) {
-    // Transfers are not in the send buffer, but its messages wait for their turns.
-    queues.outgoing_until = std::min(queues.outgoing_until + takes, kFarFuture);
-    from.held_until = std::max(from.held_until, queues.outgoing_until);
-  }
-
-  if (piece.is_last()) {
-    note_own_wait(from, piece, piece.left - piece.id.departed - piece.alone);
-    if (from.queued && !piece.is_transfer)
-      from.queued->add(now_, piece.to, piece.bytes, std::max(piece.left, through_slowest_link));
-    queues.copies.remove(slot);
-  }
-  set_out(from, std::move(piece));
-}
-
-void QueuedTransport::note_own_wait(Agent& from, const LinkParcel& message, Duration waited) const {
-  from.sending.waited += waited / message.copies;
-  from.copies_waited.add(std::min(waited, simulation_.ending.stop_at() - message.id.departed));
-  simulation_.meters.long_queues.add(from.id, {waited, LongQueues::Place::uplink, from.id, 0, message.priority});
+/// `copies` is the number of all receivers of the message.
+void QueuedTransport::note_own_wait(Agent& from, Duration waited, std::uint32_t copies, std::uint8_t priority,
+                                    Time departed) const {
+  from.sending.waited += waited / copies;
+  from.copies_waited.add(std::min(waited, simulation_.ending.stop_at() - departed));
+  simulation_.meters.long_queues.add(from.id, {waited, LongQueues::Place::uplink, from.id, 0, priority});
 }
 
 /// Gives a packet the next free time of its sender's own link.
 void QueuedTransport::reserve_packet(Agent& from, LinkParcel&& packet) {
   packet.head = std::max(packet.id.departed, from.uplink_free);
-  packet.alone = serialisation(simulation_, from, packet.bytes, packet.head);
-  packet.left = from.uplink_free = std::min(packet.head + packet.alone, kFarFuture);
-  from.sending.busy += packet.alone;
+  const Duration takes = serialisation(simulation_, from, packet.size, packet.head);
+  packet.left = from.uplink_free = std::min(packet.head + takes, kFarFuture);
+  packet.alone = std::max(packet.alone, takes);
+  from.sending.busy += takes;
 
-  const Time outage = simulation_.topology.next_outage(from);
-  note_own_wait(from, packet, std::min(packet.head, outage) - packet.id.departed);
+  const Time waited_until = std::min(packet.head, simulation_.topology.next_outage(from));
+  note_own_wait(from, waited_until - packet.id.departed, packet.copies, packet.priority, packet.id.departed);
   set_out(from, std::move(packet));
 }
 
 /// Returns false if the broadcast must travel copy by copy.
-bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure) {
+bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure, const Bundle* bundle) {
   const AgentRange range = departure.to.as_range();
   if (departure.to.as_list() || range.count < kBatchedReceiversMin || links_.classes().empty()) return false;
 
@@ -328,23 +210,29 @@ bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure) {
     return false;
 
   for (const AgentId mate : mates)
-    if (mate != from.id) send_locally(from, departure, mate);
+    if (mate != from.id && !bundle) send_locally(from, departure, mate);
 
-  const auto broadcast = std::make_shared<BatchedBroadcast>(
-      BatchedBroadcast{departure.id, range, from.host, departure.bytes, begins, turn, departure.body});
+  LinkParcel model = parcel_of(departure, range.first, bundle);
+  model.alone = std::max(model.alone, turn);
+  model.broadcast = std::make_shared<BatchedBroadcast>(
+      BatchedBroadcast{departure.id, range, from.host, departure.bytes, begins, turn, std::move(model.body)});
+  const auto send_to = [&](std::span<const AgentId> receivers) {
+    send_class(from, model, receivers, bundle != nullptr);
+  };
+
   const Topology& topology = simulation_.topology;
   for (const std::vector<AgentId>& members : links_.classes()) {
     const auto first = std::ranges::lower_bound(members, range.first);
     const auto end = std::lower_bound(first, members.end(), agent(index(range.first) + range.count));
     if (topology.routes.has_card(topology.destinations[index(members.front())].host)) {
-      send_class(from, broadcast, list_by_host(*broadcast, {first, end}, topology, links_.colocation()));
+      send_to(list_by_host(*model.broadcast, {first, end}, topology, links_.colocation()));
       continue;
     }
 
     const auto self = std::lower_bound(first, end, from.id);
     const bool has_sender = self != end && *self == from.id;
-    send_class(from, broadcast, {first, has_sender ? self : end});
-    if (has_sender) send_class(from, broadcast, {self + 1, end});
+    send_to({first, has_sender ? self : end});
+    if (has_sender) send_to({self + 1, end});
   }
 
   const Duration first_wait = begins - departure.id.departed;
@@ -357,26 +245,27 @@ bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure) {
   return true;
 }
 
-/// Sends the copies for some members of one receiver class.
-void QueuedTransport::send_class(Agent& from, const std::shared_ptr<BatchedBroadcast>& broadcast,
-                                 std::span<const AgentId> receivers) {
+/// Sends the copies for some members of one receiver class. `model` has what all batches have in common. `is_expected`
+/// is true if the sender's backlog includes them.
+void QueuedTransport::send_class(Agent& from, const LinkParcel& model, std::span<const AgentId> receivers,
+                                 bool is_expected) {
   if (receivers.empty() || is_local(from, receivers.front())) return;
   const Topology& topology = simulation_.topology;
   const bool is_divided = has_slower_receiver(topology, from.id, receivers.front()) ||
                           has_slow_fat_pipe(topology, from.id, receivers.front());
-  const std::size_t most = is_divided ? 1 : kBatchBytesMax / std::max<std::uint64_t>(broadcast->bytes, 1);
+  const BatchedBroadcast& broadcast = *model.broadcast;
+  const std::size_t most = is_divided ? 1 : kBatchBytesMax / std::max<std::uint64_t>(broadcast.bytes, 1);
 
   while (!receivers.empty()) {
-    LinkParcel batch{.id = broadcast->id, .to = receivers.front(), .bytes = broadcast->bytes, .size = broadcast->bytes};
-    batch.broadcast = broadcast;
+    LinkParcel batch = model;
+    batch.to = receivers.front();
     batch.receivers = receivers.first(std::min(most, receivers.size()));
     receivers = receivers.subspan(batch.receivers.size());
 
-    batch.alone = broadcast->turn;
-    batch.left = batch.first_left = broadcast->own_link_left(batch.to, links_.colocation());
-    batch.head = batch.left - broadcast->turn;
-    batch.own_link_left = broadcast->own_link_left(std::ranges::max(batch.receivers), links_.colocation());
-    expect_slower_link(from, batch.to, batch.bytes_on_links(), batch.head);
+    batch.left = batch.first_left = broadcast.own_link_left(batch.to, links_.colocation());
+    batch.head = batch.left - broadcast.turn;
+    batch.own_link_left = broadcast.own_link_left(std::ranges::max(batch.receivers), links_.colocation());
+    if (!is_expected) expect_slower_link(from, batch.to, batch.bytes_on_links(), batch.head);
     set_out(from, is_divided ? batch.copy_of_batch(0, links_.colocation()) : std::move(batch));
   }
 }
@@ -387,7 +276,8 @@ void QueuedTransport::set_out(const Agent& from, LinkParcel&& parcel) {
   AgentQueues& queues = queues_of(from);
   parcel.serial = queues.serials;
   queues.serials += static_cast<std::uint64_t>(parcel.count());
-  if (!parcel.is_transfer && off_during(topology.outages.uplinks, from.host, parcel.head, parcel.left))
+  const Time began = parcel.part ? parcel.part->began : parcel.head;
+  if (!parcel.is_transfer() && off_during(topology.outages.uplinks, from.host, began, parcel.left))
     parcel.lost = DropReason::link_off;
 
   if (topology.routes.meets_shared_queue[from.host]) {
@@ -398,63 +288,8 @@ void QueuedTransport::set_out(const Agent& from, LinkParcel&& parcel) {
 
   count_unqueued_trunks(simulation_, parcel, crossings_);
   move_to_receiver(topology, parcel);
+  if (parcel.part) wait_for_slower_receiver(topology, parcel);
   driver_.post(std::move(parcel));
-}
-
-/// Lets the receiver record the loss of a message whose sender has stopped. Requires its `position`.
-void QueuedTransport::report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash) {
-  rest.lost = DropReason::host_off;
-  simulation_.network.unsent_copies.add(now_, now_ + rest.position);
-  if (crash) simulation_.network.note_lost_to_crash(simulation_.meters, rest.id, rest.to, *crash);
-  driver_.post(std::move(rest));
-}
-
-/// Loses the messages with numbers below `messages`. Their receivers record that after the latency. Transfers stay,
-/// because the executor ends them.
-void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash) {
-  AgentQueues& queues = queues_of(from);
-  queues.stopped_at = now_;
-  queues.slower_links.clear();
-  queues.outgoing_until = std::min(queues.outgoing_until, now_);
-  from.held_until = std::min(from.held_until, now_);
-  if (from.queued) from.queued->clear();
-  if (simulation_.topology.routes.meets_shared_queue[from.host])
-    driver_.post_to_links(SenderStop{from.id, now_, messages, crash});
-
-  const auto is_lost = [&](const LinkParcel& message) { return !message.is_transfer && message.id.number < messages; };
-  const auto lose = [&](LinkParcel&& rest) {
-    rest.size = rest.bytes - rest.offset;
-    rest.head = rest.left = now_;
-    if (is_local(from, rest.to)) {
-      rest.position = simulation_.network.loopbacks.of(from.host).latency;
-    } else {
-      queues.unsent_bytes.remove(rest.to, rest.size);
-      note_own_wait(from, rest, std::max(now_ - rest.id.departed - rest.alone, Duration::zero()));
-      move_to_receiver(simulation_.topology, rest);
-    }
-    report_unsent(std::move(rest), crash);
-  };
-
-  queues.loopback_free.clear();
-  std::erase_if(queues.on_loopback, [&](const auto& waiting) {
-    if (!is_lost(parcels_[waiting.second])) return false;
-    lose(parcels_.take(waiting.second));
-    return true;
-  });
-
-  const auto survives = [&](std::uint32_t slot) {
-    LinkParcel message = queues.copies.parcel(slot);
-    if (!is_lost(message)) return true;
-    queues.copies.remove(slot);
-    lose(std::move(message));
-    return false;
-  };
-  for (const TurnQueue::Item& item : queues.outgoing.take_all())
-    if (survives(item.slot)) enqueue_outgoing(queues, item.slot);
-  std::exchange(queues.written, {}).each([&](std::uint32_t slot) {
-    if (survives(slot)) queues.written.push(slot);
-  });
-  ask_for_sending_turn(from);
 }
 
 }  // namespace conclave

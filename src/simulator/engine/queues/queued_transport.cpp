@@ -31,17 +31,11 @@ QueuedTransport::QueuedTransport(Simulation& simulation, QueueDriver& driver, Me
       driver_(driver),
       metrics_(metrics),
       crossings_(crossings),
-      judges_pieces_(simulation.network.link_faults.any() || simulation.topology.outages.any() ||
-                     simulation.network.mobility) {}
+      judges_(simulation.network.link_faults.any() || simulation.topology.outages.any() ||
+              simulation.network.mobility) {}
 
 QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
   QueueEntry entry = arrival_entry(parcel);
-
-  // A packet that has overtaken a message ends in the instant in which its next piece begins, and must stay ahead.
-  constexpr std::uint64_t kAfterPackets = std::uint64_t{1} << 63;
-  if (simulation_.network.priorities && !parcel.is_packet() && parcel.stage != LinkParcel::Stage::through)
-    entry.number |= kAfterPackets;
-
   const bool is_travelling = parcel.stage == LinkParcel::Stage::travelling;
   entry.slot = is_travelling ? parcels_.put_in_flight(std::move(parcel)) : parcels_.put(std::move(parcel));
   return entry;
@@ -53,8 +47,8 @@ void QueuedTransport::handle(const QueueEntry& entry) {
   if (entry.what == Occurrence::arrival) return on_parcel(agent, parcels_.take(entry.slot));
 
   switch (static_cast<QueueEvent>(entry.copy)) {
-    case QueueEvent::sending_turn: return on_sending_turn(agent);
-    case QueueEvent::receiving_turn: return on_receiving_turn(agent);
+    case QueueEvent::sending: return on_sending(agent);
+    case QueueEvent::receiving: return on_receiving(agent);
     case QueueEvent::loopback: return on_loopback(agent);
     case QueueEvent::crash: return drop_unsent(agent, entry.number, coming_crashes_.at({agent.id, now_}));
     case QueueEvent::backlog:
@@ -78,6 +72,14 @@ void QueuedTransport::switch_off(Time now, Agent& agent) {
   if (!simulation_.network.agent_queues[index(agent.id)]) return;
   drop_unsent(agent, agent.messages, std::nullopt);
   drop_incoming(agent);
+}
+
+void QueuedTransport::cancel_transfer(Time now, const CopyId& id, Agent& to) {
+  now_ = now;
+  const auto is_cancelled = [&](const WholeMessage& message) { return message.id.number == id.number; };
+  take_bundles(simulation_.agents[id.from], is_cancelled);
+  links_.cancel_transfer(now, id);
+  withdraw_body(to, id);
 }
 
 AgentQueues& QueuedTransport::queues_of(const Agent& agent) {

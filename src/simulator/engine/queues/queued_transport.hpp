@@ -2,14 +2,17 @@
 //
 //   step ─► the sender's own link ─► shared links (shared_links.hpp) ─► the receiver's own link ─► inbox
 //
-// A packet reserves its time on the sender's own link at once, unless other messages wait there, priorities could
-// reorder it, or a crash could lose it. If its sender meets no shared queue, it then needs no parcel
-// (network/wire.hpp). Larger messages and transfers take turns at every link, in pieces.
+// A packet reserves its time on the sender's own link at once, unless other messages wait there, a higher priority
+// could overtake it, or a crash could lose it. If its sender meets no shared queue, it then needs no parcel
+// (network/wire.hpp). Larger messages and transfers share each link (fair_link.hpp), and their parts travel as packets
+// do (message_part.hpp).
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include "simulator/engine/handover.hpp"
 #include "simulator/engine/queues/agent_queues.hpp"
@@ -32,6 +35,10 @@ class QueueDriver {
   /// The last bit of a packet reaches the running agent's link now.
   virtual void receive(Agent& to, const Carried& message, std::uint64_t bytes, Feed feed,
                        std::optional<DropReason> lost) = 0;
+  /// Delivers a message to the running agent at this time, behind those on its link.
+  virtual void arrive_at(Time through, Agent& to, const Carried& message) = 0;
+  /// When the packets of a sender will have arrived that the running agent has postponed, or else the present time.
+  virtual Time behind_postponed(AgentId from, const Agent& to) const = 0;
   /// Delivers a message or a transfer to the running agent now, or drops it if `lost` is set.
   virtual void hand_over(Agent& to, const Carried& message, std::optional<DropReason> lost) = 0;
 
@@ -43,6 +50,9 @@ class QueueDriver {
 /// Gives the network its shared links, and marks the agents that always need a QueuedTransport. Requires the agents.
 void prepare_queues(Simulation& simulation);
 
+/// Adds the part of each unfinished body that has left its sender by `until` to the trunks without a queue.
+void count_unfinished_bodies(const Simulation& simulation, Time until, TrunkCrossings& crossings);
+
 /// Each thread of an executor has one instance, which serves the same agents throughout a run.
 class QueuedTransport {
  public:
@@ -52,18 +62,23 @@ class QueuedTransport {
   /// Looks up the routes of a message. If it may not reserve its sender's link, this queues it and returns true.
   /// Otherwise the caller must pass it to send_packets().
   bool queue_if_needed(Time now, Agent& from, const Departure& departure);
-  void send_packets(Agent& from, const Departure& departure);
+  void send_packets(Agent& from, const Departure& departure) { send_packets(from, departure, nullptr); }
   /// Requires agents on different hosts.
   void send_transfer(Time now, Agent& from, const Departure& departure);
-  /// The bytes that wait in an agent's own queue, for one receiver or for all.
-  std::uint64_t unsent_bytes(const Agent& from, std::optional<AgentId> to) const;
+  /// Takes a transfer off all links. Requires the exact executor.
+  void cancel_transfer(Time now, const CopyId& id, Agent& to);
+  /// The bytes that wait in an agent's own queue, for one receiver or for all. Those in its PeerQueues are left out.
+  std::uint64_t unsent_bytes(Time now, const Agent& from, std::optional<AgentId> to) const;
 
   /// Stores a parcel, and returns its arrival_entry().
   QueueEntry store(LinkParcel&& parcel);
   /// Handles an event at an agent for which QueueEntry::is_of_queues() holds.
   void handle(const QueueEntry& entry);
-  /// Queues a packet whose last bit arrives now. Requires Agent::receives_in_turns.
-  void queue_incoming(Time now, Agent& to, const Carried& message, std::uint64_t bytes);
+  /// Takes a part that has come without a parcel. `feed` is the time from its first bit to its last, if it can trickle.
+  void receive_part(Time now, Agent& to, const Carried& part, std::optional<Duration> feed);
+  /// Takes a packet whose last bit arrives now. Returns when it is through, or kNever if this object will deliver it.
+  /// Requires Agent::receives_in_turns.
+  Time pass_beside_bodies(Time now, Agent& to, const Carried& message, std::uint64_t bytes, Time first_bit);
 
   /// A crash at `at`, which may lie ahead, loses the messages that the agent has sent so far and that have not left.
   void lose_unsent(Time now, Agent& from, Time at, const FaultSources& crash);
@@ -71,6 +86,17 @@ class QueuedTransport {
   void switch_off(Time now, Agent& agent);
 
  private:
+  /// A part at its receiver, however it has come.
+  struct PartArrival {
+    const MessagePart& part;
+    const RecordPtr& record;
+    Duration feed;   ///< The time from its first bit to its last, as the link before delivers them.
+    Duration alone;  ///< As in LinkParcel.
+    Time left;       ///< When its last bit left the last link before the receiver's, on the sender's clock.
+    std::optional<DropReason> lost{};
+    bool is_judged = false;
+  };
+
   AgentQueues& queues_of(const Agent& agent);
   bool is_local(const Agent& from, AgentId to) const {
     return simulation_.topology.destinations[index(to)].host == from.host;
@@ -78,37 +104,57 @@ class QueuedTransport {
 
   // queued_sending.cpp
   void prepare_routes(const Agent& from, const Departure& departure);
-  bool may_reserve(const Agent& from, const Departure& departure);
-  LinkParcel parcel_of(const Departure& departure, AgentId to) const;
+  bool may_reserve(const Agent& from, const Departure& departure, std::uint8_t priority) const;
+  bool may_stop_by(const Agent& from, Time time) const;
+  std::shared_ptr<const RadioCopy> latest_radio(AgentId to) const;
   void send_locally(Agent& from, const Departure& departure, AgentId to);
   void launch_locally(Agent& from, const Departure& departure);
   void on_loopback(Agent& from);
-  void write(Agent& from, LinkParcel&& message);
-  void enqueue_outgoing(AgentQueues& queues, std::uint32_t slot);
   Time expect_slower_link(Agent& from, AgentId to, std::uint64_t bytes, Time begins);
-  void ask_for_sending_turn(Agent& from);
-  void on_sending_turn(Agent& from);
-  void send_queued_packet(Agent& from, LinkParcel&& packet);
-  void send_piece(Agent& from, std::uint32_t slot, LinkParcel&& piece);
-  void note_own_wait(Agent& from, const LinkParcel& message, Duration waited) const;
+  void send_packets(Agent& from, const Departure& departure, const Bundle* bundle);
+  LinkParcel parcel_of(const Departure& departure, AgentId to, const Bundle* bundle) const;
+  void note_own_wait(Agent& from, Duration waited, std::uint32_t copies, std::uint8_t priority, Time departed) const;
   void reserve_packet(Agent& from, LinkParcel&& packet);
-  bool send_in_batches(Agent& from, const Departure& departure);
-  void send_class(Agent& from, const std::shared_ptr<BatchedBroadcast>& broadcast, std::span<const AgentId> receivers);
+  bool send_in_batches(Agent& from, const Departure& departure, const Bundle* bundle);
+  void send_class(Agent& from, const LinkParcel& model, std::span<const AgentId> receivers, bool is_expected);
   void set_out(const Agent& from, LinkParcel&& parcel);
+
+  // queued_bundles.cpp
+  std::uint32_t remote_copies(const Agent& from, const Recipients& to) const;
+  void write(Agent& from, const Departure& departure, std::uint8_t priority);
+  void wake_sender(Agent& from);
+  void on_sending(Agent& from);
+  void add_to_link(Agent& from, Bundle&& message);
+  FairLink::Tag add_bundle(Agent& from, Bundle&& bundle, FairLink::Tag after);
+  void send_estimate(Agent& from, const FairLink::Estimate& estimate);
+  Recipients next_receivers(const Agent& from, Bundle& bundle) const;
+  bool send_due_packets(Agent& from, std::uint32_t slot);
+  void send_last_packets(Agent& from, const Bundle& bundle, const Recipients& to, std::uint32_t copies);
+  std::vector<Bundle> take_bundles(Agent& from, const std::function<bool(const WholeMessage&)>& is_taken);
   void report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash);
+  void lose_bundle(Agent& from, const Bundle& bundle, const std::optional<FaultSources>& crash);
   void drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash);
 
   // queued_receiving.cpp
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
-  void post_duplicates(const LinkParcel& original, const Fate& fate);
-  std::optional<DropReason> outage_on_route(const Agent& to, const LinkParcel& parcel, Time leaves) const;
-  std::optional<DropReason> loss_by_distance(const LinkParcel& parcel, Time leaves) const;
-  Duration judge_piece(const Agent& to, LinkParcel& piece);
-  void enqueue_incoming(Agent& to, LinkParcel&& arrived);
-  void on_receiving_turn(Agent& to);
-  void pass_own_link(Agent& to, LinkParcel&& parcel);
-  void on_through(Agent& to, LinkParcel&& parcel);
+  void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
+  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving) const;
+  std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
+  void on_part(Agent& to, PartArrival arrival);
+  void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;
+  std::optional<DropReason> judge_last_packet(const Agent& to, const PartArrival& last, const IncomingBody& incoming);
+  void hold_back(const Agent& to, const PartArrival& arrival, Duration delay);
+
+  // queued_downlink.cpp
+  IncomingLink& open_downlink(Agent& to, Time at);
+  void begin_body(Agent& to, const MessagePart& head, std::uint32_t slot);
+  void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
+  void withdraw_body(Agent& to, const CopyId& id);
+  Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after);
+  Time pass_own_link(Agent& to, IncomingPacket&& packet, bool may_return);
+  void serve_downlink(Agent& to);
+  void on_receiving(Agent& to);
   void drop_incoming(Agent& to);
 
   Simulation& simulation_;
@@ -116,7 +162,7 @@ class QueuedTransport {
   QueueDriver& driver_;
   Metrics& metrics_;
   TrunkCrossings& crossings_;
-  const bool judges_pieces_;  ///< True if a rule, an outage or a distance can affect a message.
+  const bool judges_;  ///< True if a rule, an outage or a distance can affect a message.
   Time now_{};
   ParcelStore parcels_;
   std::map<std::pair<AgentId, Time>, FaultSources> coming_crashes_;

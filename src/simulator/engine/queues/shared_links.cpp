@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "core/containers/prefetch.hpp"
-#include "simulator/engine/agents/agent_process.hpp"
+#include "core/messages/message_selector.hpp"
 #include "simulator/engine/platform/route_extremes.hpp"
 #include "simulator/engine/queues/link_paths.hpp"
 #include "simulator/engine/queues/receiver_classes.hpp"
@@ -11,10 +10,6 @@
 namespace conclave {
 
 namespace {
-
-// The kinds of events, in the order in which those of one instant are handled.
-constexpr Occurrence kSenderStops = Occurrence::alarm, kParcelArrives = Occurrence::arrival,
-                     kLinkIsFree = Occurrence::ready;
 
 /// The time that a packet takes on the slowest link of the platform, as far as all receivers can remember it.
 Duration longest_packet_time(const Topology& topology) {
@@ -27,11 +22,12 @@ Duration longest_packet_time(const Topology& topology) {
 }  // namespace
 
 void count_unqueued_trunks(const Simulation& simulation, const LinkParcel& parcel, TrunkCrossings& crossings) {
-  if (parcel.lost) return;
+  if (parcel.lost || parcel.is_estimate()) return;
+  const std::uint64_t bytes = parcel.bytes * static_cast<std::uint64_t>(parcel.count());
+  const Time begins = parcel.part ? parcel.part->began : parcel.head;
   for (const std::uint32_t trunk : trunks_between(simulation.topology, parcel.id.from, parcel.to))
     if (!simulation.topology.routes.trunks[trunk].has_queue)
-      crossings.add(simulation,
-                    {trunk, parcel.bytes_on_links(), parcel.head, std::max(parcel.left, parcel.own_link_left)});
+      crossings.add(simulation, {trunk, bytes, begins, std::max(parcel.left, parcel.own_link_left)});
 }
 
 SharedLinks::SharedLinks(Simulation& simulation)
@@ -40,6 +36,10 @@ SharedLinks::SharedLinks(Simulation& simulation)
       reported_backlogs_(simulation.agents.size()),
       outgoing_waited_s_(simulation.topology.routes.access.size()),
       incoming_waited_s_(simulation.topology.routes.access.size()) {
+  if (simulation.network.priorities)
+    for (const MessageRule& rule : message_rules_in(simulation.scenario.resolved))
+      highest_priority_ = std::max(highest_priority_, static_cast<std::uint8_t>(rule.priority.value_or(0)));
+
   const Topology& topology = simulation.topology;
   const auto meets_queue = [&](const Destination& each) { return topology.routes.meets_shared_queue[each.host] != 0; };
   if (std::ranges::none_of(topology.destinations, meets_queue)) return;
@@ -66,6 +66,13 @@ void SharedLinks::accept(const SenderStop& stop) {
   events_.push({.time = stop.at, .what = kSenderStops, .source = index(stop.sender)});
 }
 
+void SharedLinks::cancel_transfer(Time now, const CopyId& id) {
+  cancelled_.emplace(id.from, id.number);
+  for (const std::deque<Link>* links : {&links_, &limits_})
+    for (const Link& link : *links)
+      if (link.transfers.contains({id.from, id.number})) sweep_at(now, link);
+}
+
 void SharedLinks::run(Time ends, SharedLinkOutput& output) {
   output_ = &output;
   while (next_due() < ends) {
@@ -76,8 +83,10 @@ void SharedLinks::run(Time ends, SharedLinkOutput& output) {
 
     if (event.what == kParcelArrives) {
       on_parcel(event.slot);
-    } else if (event.what == kLinkIsFree) {
-      on_turn(event.source);
+    } else if (event.what == kLinkIsDue) {
+      on_due(link_at(event.source));
+    } else if (event.what == kLinkIsSwept) {
+      sweep(link_at(event.source));
     } else {
       on_stop(AgentId{event.source});
     }
@@ -85,14 +94,11 @@ void SharedLinks::run(Time ends, SharedLinkOutput& output) {
   output_ = nullptr;
 }
 
-double SharedLinks::waited_s(std::uint32_t trunk, Time until) const {
-  return trunk < links_.size() ? links_[trunk].waited_s + links_[trunk].queue.waited_s(until) : 0;
-}
-
 void SharedLinks::schedule(std::uint32_t slot) {
   const LinkParcel& parcel = parcels_[slot];
   events_.push({.time = std::max(now_, std::min(parcel.head + parcel.position, kFarFuture)),
                 .what = kParcelArrives,
+                .copy = static_cast<std::uint8_t>(parcel.id.copy),
                 .source = index(parcel.id.from),
                 .slot = slot,
                 .number = parcel.serial});
@@ -132,131 +138,38 @@ void SharedLinks::on_batch_at_cards(std::uint32_t slot) {
   enter_link(front);
 }
 
-void SharedLinks::enter_link(std::uint32_t slot) {
-  const LinkParcel& parcel = parcels_[slot];
-  Link& link = link_at(parcel.link);
-  if (link.queue.empty() && link.free_at <= now_) return carry(link, slot, now_);
-  if (may_reserve(link, parcel)) {
-    report_backlog(link, parcel, parcel.bytes_on_links());
-    carry(link, slot, link.free_at);
-    link.reserved_until = link.free_at;
-    return;
-  }
-  if (parcel.is_batch() && link.queue.has_sender(parcel.id.from)) return split_batch(slot);
-
-  if (link.queue.empty()) events_.push({.time = link.free_at, .what = kLinkIsFree, .source = parcel.link});
-  enqueue(link, slot);
-}
-
-void SharedLinks::on_turn(std::uint32_t trunk) {
-  Link& link = links_[trunk];
-  while (!link.queue.empty()) {
-    const std::uint32_t slot = link.queue.choose().slot;
-    if (discard_if_stopped(slot)) {
-      link.queue.discard();
-      continue;
-    }
-
-    // Flows that came later may have made the sender's backlog longer than it was told.
-    const LinkParcel& parcel = parcels_[slot];
-    link.queue.serve(parcel.bytes_on_links());
-    if (!parcel.is_packet())
-      report_backlog(link, parcel, link.queue.bytes_until_served(flow_of(parcel, priority_at_link(parcel))));
-
-    carry(link, slot, now_);
-    break;
-  }
-
-  if (const auto next = link.queue.look_ahead()) prefetch_bytes(&parcels_[*next], sizeof(LinkParcel));
-  if (!link.queue.empty()) events_.push({.time = link.free_at, .what = kLinkIsFree, .source = trunk});
-}
-
 void SharedLinks::on_stop(AgentId sender) {
   reported_backlogs_[index(sender)] = {};
-  limited_.erase(sender);
-  fat_pipes_.erase(fat_pipes_.lower_bound({sender, AgentId{0}, 0}), fat_pipes_.upper_bound({sender, kNobody, 0}));
+  std::erase_if(fat_pipes_, [sender](const auto& pipe) {
+    return std::get<0>(pipe.first) == sender && std::get<2>(pipe.first) < kPriorities;
+  });
+  for (const std::deque<Link>* links : {&links_, &limits_})
+    for (const Link& link : *links)
+      if (!link.queue.empty()) sweep_after_stop(link, sender);
 }
 
-SharedLinks::Link& SharedLinks::link_at(std::uint32_t trunk) {
-  const Topology& topology = simulation_.topology;
-  while (links_.size() <= trunk)
-    links_.push_back({topology.changing_links.rate_of(topology.routes.trunks[links_.size()])});
-  return links_[trunk];
+/// The first stop that can lose a message, or null.
+const SenderStop* SharedLinks::stop_of(const LinkParcel& parcel) const {
+  const auto stops = stops_.find(parcel.id.from);
+  if (stops == stops_.end() || parcel.is_transfer()) return nullptr;
+  const auto stop = std::ranges::upper_bound(stops->second, parcel.id.number, {}, &SenderStop::messages);
+  return stop == stops->second.end() ? nullptr : &*stop;
 }
 
-/// Only the sender's card knows priorities. For a host without an access link, that is the first link of the route.
-bool SharedLinks::is_at_senders_card(const LinkParcel& parcel) const {
-  const std::uint32_t host = simulation_.topology.destinations[index(parcel.id.from)].host;
-  return parcel.next_hop == (simulation_.topology.routes.has_access_link(host) ? 1 : 2);
+/// True if the parcel's transfer was cancelled, or if its sender has stopped by the time at which it would go on now.
+bool SharedLinks::is_stopped(const LinkParcel& parcel) const {
+  if (parcel.is_transfer()) return is_cancelled(parcel.id);
+  const SenderStop* stop = stop_of(parcel);
+  return stop && now_ - parcel.position >= stop->at;
 }
 
-/// Nothing that comes later overtakes a packet, so its turn is known if only packets are ahead of it. That spares the
-/// queue the batches, and the packets behind them, unless something can happen to them while they wait.
-bool SharedLinks::may_reserve(const Link& link, const LinkParcel& parcel) const {
-  if (!parcel.is_batch() && (!parcel.is_packet() || link.reserved_until <= now_)) return false;
-  if (!link.queue.empty() || link.free_at >= simulation_.ending.stop_at()) return false;
-
-  const Agent& from = simulation_.agents[parcel.id.from];
-  return !simulation_.topology.outages.any() && !simulation_.network.link_faults.cuts(from.id) &&
-         !(from.process && from.process->may_lose_unsent());
-}
-
-/// A packet joins its pair's flow only to stay behind earlier pieces, or where priorities must order it.
-void SharedLinks::enqueue(Link& link, std::uint32_t slot) {
-  const LinkParcel& parcel = parcels_[slot];
-  const std::uint8_t priority = priority_at_link(parcel);
-  const FlowKey flow = flow_of(parcel, priority);
-  const auto copies = static_cast<std::uint32_t>(parcel.is_last() ? parcel.count() : 0);
-  const TurnQueue::Item item{slot, copies, parcel.bytes_on_links(), parcel.id.number, now_};
-
-  const bool has_priorities = simulation_.network.priorities && is_at_senders_card(parcel);
-  if (parcel.is_packet() && !has_priorities && !link.queue.has(flow)) {
-    link.queue.add_to_lane(item);
-    report_backlog(link, parcel, link.queue.bytes_until_lane_is_served());
-  } else {
-    link.queue.add(flow, priority, item);
-    report_backlog(link, parcel, link.queue.bytes_until_served(flow));
-  }
-}
-
-/// Lets each copy of a batch come to the link by itself, because some of them may have to follow earlier pieces.
-void SharedLinks::split_batch(std::uint32_t slot) {
-  const LinkParcel batch = release(slot);
-  for (std::size_t i = 0; i < batch.receivers.size(); i++) accept(batch.copy_of_batch(i, colocation_));
-}
-
-/// Tells a sender that its parcel is through only after so many more bytes, as a full socket buffer would. Short waits
-/// and small changes are not worth an event.
-void SharedLinks::report_backlog(const Link& link, const LinkParcel& parcel, std::uint64_t bytes) {
-  constexpr Duration kReportedLeast = std::chrono::milliseconds(1);
-  constexpr std::int64_t kChangeDivisor = 8;
-  if (parcel.is_transfer || bytes == 0) return;
-
-  const Time begins = std::max(now_, link.free_at) - parcel.position;
-  const Time until = std::min(begins + link.rate.crossing(bytes, begins + parcel.latency_before), kFarFuture);
-  const Time told_at = now_ + simulation_.topology.routes.remote_lookahead;
-  Time& reported = reported_backlogs_[index(parcel.id.from)];
-  if (until < told_at + kReportedLeast || until < reported + (until - now_) / kChangeDivisor) return;
-
-  reported = until;
-  output_->notify(
-      queue_entry(QueueEvent::backlog, told_at, parcel.id.from, static_cast<std::uint64_t>(nanoseconds(until))));
-}
-
-/// Removes a parcel that would go on now if its transfer was cancelled or its sender has stopped. The last piece of a
-/// message reports the loss.
+/// Removes a parcel that is stopped. A packet reports the loss of its message.
 bool SharedLinks::discard_if_stopped(std::uint32_t slot) {
-  if (is_cancelled(parcels_[slot])) {
-    release(slot);
-    return true;
-  }
+  if (!is_stopped(parcels_[slot])) return false;
+  LinkParcel parcel = release(slot);
+  if (parcel.is_transfer() || parcel.is_estimate()) return true;
 
-  const LinkParcel& waiting = parcels_[slot];
-  const auto stops = stops_.find(waiting.id.from);
-  if (stops == stops_.end() || waiting.is_transfer) return false;
-  const auto stop = std::ranges::upper_bound(stops->second, waiting.id.number, {}, &SenderStop::messages);
-  if (stop == stops->second.end() || now_ - waiting.position < stop->at) return false;
-
+  const SenderStop* stop = stop_of(parcel);
   const auto report = [&](LinkParcel&& lost) {
     lost.lost = DropReason::host_off;
     lost.head = lost.left = now_ - lost.position;
@@ -266,81 +179,68 @@ bool SharedLinks::discard_if_stopped(std::uint32_t slot) {
     output_->deliver(std::move(lost));
   };
 
-  LinkParcel parcel = release(slot);
   for (std::size_t i = 0; i < parcel.receivers.size(); i++) report(parcel.copy_of_batch(i, colocation_));
-  if (!parcel.is_batch() && parcel.is_last()) report(std::move(parcel));
+  if (!parcel.is_batch()) report(std::move(parcel));
   return true;
 }
 
-/// Requires that the link is free from that time on.
-void SharedLinks::carry(Link& link, std::uint32_t slot, Time from) {
-  LinkParcel& parcel = parcels_[slot];
+/// `start` is on the sender's clock.
+Duration SharedLinks::crossing_of_fat_pipe(const LinkParcel& parcel, std::uint64_t bytes, Time start) const {
   const Topology& topology = simulation_.topology;
-  const Trunk& trunk = topology.routes.trunks[parcel.link];
-  const Time start = from - parcel.position, begins = start + parcel.latency_before;
-  const Duration takes = parcel.crossing(link.rate, begins);
-  link.free_at = free_after(from, takes);
-
-  const Duration waited = parcel.pass(start, takes, link.rate.at(begins).rate.of(parcel.bytes));
-  link.waited_s += seconds(waited);
-  simulation_.meters.long_queues.add(
-      kNobody, {waited / parcel.count(), LongQueues::Place::trunk, kNobody, parcel.link, priority_at_link(parcel)});
-
-  const std::uint32_t from_host = topology.destinations[index(parcel.id.from)].host;
-  const bool is_card = topology.routes.is_card(parcel.link), is_incoming = is_card && trunk.host != from_host;
-  double& host_waited_s = is_incoming ? incoming_waited_s_[trunk.host] : outgoing_waited_s_[from_host];
-  host_waited_s += seconds(waited);
-  if (is_card) {
-    simulation_.meters.cards.add(trunk.host, is_incoming ? AccessDirection::down : AccessDirection::up, begins, takes);
-  } else {
-    crossings_.add(simulation_, {parcel.link, parcel.bytes_on_links(), begins, begins + takes});
-    note_contention(link, parcel, {begins, begins + takes});
-  }
-
-  // The executor ends a transfer when a link of its route goes down.
-  if (!parcel.is_transfer && is_link_off(topology.outages, trunk.link, begins, begins + takes))
-    parcel.lost = DropReason::link_off;
-  move_on(slot);
+  const std::uint32_t from = topology.destinations[index(parcel.id.from)].zone;
+  const std::uint32_t to = topology.destinations[index(parcel.to)].zone;
+  return std::max(
+      topology.routes.between_zones(from, to).rate.of(bytes),
+      topology.changing_links.crossing_of_fat_pipes(topology.routes, from, to, bytes, start + parcel.latency_before));
 }
 
-/// Records the crossing of a transfer's piece if another flow waits meanwhile.
-void SharedLinks::note_contention(const Link& link, const LinkParcel& parcel, TimeWindow crossing) {
-  if (!parcel.is_transfer || link.queue.flows() < 2 || crossing.until <= crossing.from) return;
-  std::vector<ContendedPeriod>& periods = contention_[simulation_.topology.routes.trunks[parcel.link].link];
-  if (periods.empty() || crossing.from > periods.back().window.until + kLoadSlice)
-    return periods.push_back({crossing, 1});
-
-  ContendedPeriod& last = periods.back();
-  const double busy_s =
-      last.utilisation * seconds(last.window.until - last.window.from) + seconds(crossing.until - crossing.from);
-  last.window.until = std::max(last.window.until, crossing.until);
-  last.utilisation = std::min(1.0, busy_s / seconds(last.window.until - last.window.from));
-}
-
-/// Fat pipes give each pair and each transfer its own queue, so the parcel's turn is known at once.
+/// Fat pipes give each channel of a pair its own queue, so nothing shares, and the parcel's turn is known at once.
 void SharedLinks::pass_fat_pipe(std::uint32_t slot) {
   LinkParcel& parcel = parcels_[slot];
   const Topology& topology = simulation_.topology;
-  const Destination& from = topology.destinations[index(parcel.id.from)];
-  const Destination& to = topology.destinations[index(parcel.to)];
+  const auto pipe = fat_pipes_.try_emplace({parcel.id.from, parcel.to, channel_of(parcel)}).first;
 
-  const auto pipe = fat_pipes_.try_emplace({parcel.id.from, parcel.to, flow_of(parcel, 0).channel}).first;
-  Time& free_at = pipe->second;
-  const Time start = std::max(parcel.head, free_at), begins = start + parcel.latency_before;
-  const SerialisationRate best = topology.routes.between_zones(from.zone, to.zone).rate;
-  const Duration takes = std::max(parcel.crossing(LinkRate(best), begins),
-                                  topology.changing_links.crossing_of_fat_pipes(topology.routes, from.zone, to.zone,
-                                                                                parcel.bytes_on_links(), begins));
-  free_at = free_after(start, takes);
-  if (parcel.is_transfer && parcel.is_last()) fat_pipes_.erase(pipe);
+  if (parcel.is_estimate()) {
+    estimate_at_fat_pipe(parcel, pipe->second);
+  } else {
+    const Time start = std::max(parcel.head, pipe->second.free_at);
+    const Duration takes = crossing_of_fat_pipe(parcel, parcel.bytes_on_links(), start);
+    pipe->second.free_at = free_after(start, takes);
+    if (parcel.is_transfer()) fat_pipes_.erase(pipe);
 
-  const Duration waited = parcel.pass(start, takes, best.of(parcel.bytes));
-  outgoing_waited_s_[from.host] += seconds(waited);
-  simulation_.meters.long_queues.add(kNobody, {waited, LongQueues::Place::route, parcel.id.from, index(parcel.to)});
+    const std::uint32_t host = topology.destinations[index(parcel.id.from)].host;
+    const SerialisationRate best = topology.routes.between(host, topology.destinations[index(parcel.to)].host).rate;
+    const Duration waited = parcel.pass(start, takes, best.of(parcel.bytes));
+    outgoing_waited_s_[host] += seconds(waited);
+    simulation_.meters.long_queues.add(kNobody, {waited, LongQueues::Place::route, parcel.id.from, index(parcel.to)});
+  }
 
   // It goes on only at its turn, because its sender may stop before then.
   move_to_next_queue(topology, parcel);
   schedule(slot);
+}
+
+/// Books the time of a body. After a revision, the bytes that have not come yet still need their time.
+void SharedLinks::estimate_at_fat_pipe(LinkParcel& estimate, FatPipe& pipe) const {
+  const Time until = std::min(estimate.head + estimate.part->lasts, kFarFuture), came = estimate.head;
+  if (estimate.lost) return;
+
+  if (estimate.part->is_head()) {
+    estimate.head = estimate.left = std::max(came, pipe.free_at);
+    pipe.unfed = estimate.bytes - kPacketBytes;
+    const Duration whole = crossing_of_fat_pipe(estimate, estimate.bytes, estimate.head);
+    const Duration last = crossing_of_fat_pipe(estimate, kPacketBytes, estimate.head + whole);
+    pipe.free_at = free_after(estimate.head, whole - last);
+  } else {
+    __extension__ using Wide = __int128;
+    const Duration lasts = std::max(pipe.feeding.until - pipe.feeding.from, Duration(1));
+    const Duration left = std::clamp(pipe.feeding.until - came, Duration::zero(), lasts);
+    pipe.unfed = static_cast<std::uint64_t>(Wide{pipe.unfed} * left.count() / lasts.count());
+    pipe.free_at = std::max(pipe.free_at, free_after(came, crossing_of_fat_pipe(estimate, pipe.unfed, came)));
+  }
+
+  pipe.feeding = {came, until};
+  estimate.set_estimate(estimate.part->rank, std::max(until, pipe.free_at) - estimate.head);
 }
 
 void SharedLinks::move_on(std::uint32_t slot) {
@@ -351,39 +251,46 @@ void SharedLinks::move_on(std::uint32_t slot) {
 
 /// Hands a parcel that has passed its last shared queue to its receivers.
 void SharedLinks::leave(LinkParcel&& parcel) {
-  count_unqueued_trunks(simulation_, parcel, crossings_);
+  if (parcel.limits_passed == 0) count_unqueued_trunks(simulation_, parcel, crossings_);
   if (!parcel.is_batch()) return leave_singly(std::move(parcel));
   if (may_stay_batch(parcel)) return output_->deliver_batch(parcel);
   for (std::size_t i = 0; i < parcel.receivers.size(); i++) leave_singly(parcel.copy_of_batch(i, colocation_));
 }
 
 void SharedLinks::leave_singly(LinkParcel&& parcel) {
-  if (simulation_.network.link_faults.cuts(parcel.id.from)) apply_senders_limit(parcel);
+  if (simulation_.network.link_faults.cuts(parcel.id.from) && enter_limit(parcel)) return accept(std::move(parcel));
   move_to_receiver(simulation_.topology, parcel);
   if (must_keep_order_) keep_order(parcel);
   output_->deliver(std::move(parcel));
 }
 
-/// What waits for a slower link has not left its sender, so a limit that begins meanwhile slows it too.
-void SharedLinks::apply_senders_limit(LinkParcel& parcel) {
+/// What waits for a slower link has not left its sender, so a limit that begins meanwhile slows it too. Such a parcel
+/// therefore passes two further links: one with the sender's limits, and one that keeps it to the rate of its route
+/// once a limit ends. Returns false if it has no such link before it.
+bool SharedLinks::enter_limit(LinkParcel& parcel) {
   const Topology& topology = simulation_.topology;
   const Agent& from = simulation_.agents[parcel.id.from];
   const std::uint32_t zone = topology.destinations[index(parcel.to)].zone;
   const SerialisationRate own = topology.routes.access[from.host].up;
   const SerialisationRate core = topology.routes.between_zones(topology.routes.zone[from.host], zone).rate;
-  if (slower(own, core) == own) return;
+  const LinkRate limited = simulation_.network.uplink_rate(topology, from);
+  if (parcel.limits_passed == 2 || slower(own, core) == own || limited.is_steady(kStartOfRun, kNever)) return false;
 
-  LimitedSender& sender = limited_[from.id];
-  Time& route_free = sender.route_free[zone];
-  const Time start = std::max({parcel.head, sender.limit_free, route_free});
-  if (start == parcel.head && !simulation_.network.link_faults.limit(from.id, start)) return;
+  // A fat pipe does not make the receivers of one zone wait for each other, nor their transfers.
+  const bool is_limit = parcel.limits_passed == 0, is_pipe = has_slow_fat_pipe(topology, from.id, parcel.to);
+  if (!is_limit && is_pipe && parcel.is_transfer()) return false;
+  const std::uint64_t way = is_limit  ? 0
+                            : is_pipe ? std::uint64_t{2} << 32 | index(parcel.to)
+                                      : std::uint64_t{1} << 32 | zone;
 
-  // A fat pipe does not make the receivers of one zone wait for each other.
-  const Duration at_limit = parcel.crossing(simulation_.network.uplink_rate(topology, from), start);
-  const Duration on_route = parcel.crossing(LinkRate(core), start);
-  sender.limit_free = free_after(start, at_limit);
-  if (!has_slow_fat_pipe(topology, from.id, parcel.to)) route_free = free_after(start, on_route);
-  outgoing_waited_s_[from.host] += seconds(parcel.pass(start, std::max(at_limit, on_route), parcel.alone));
+  const auto next_id = static_cast<std::uint32_t>(kFirstLimit + limits_.size());
+  const auto [known, is_new] = limit_ids_.try_emplace({from.id, way}, next_id);
+  if (is_new) limits_.push_back({next_id, is_limit ? limited : LinkRate(core)});
+
+  parcel.limits_passed++;
+  parcel.link = known->second;
+  parcel.latency_before = {};
+  return true;
 }
 
 /// True if nothing but a loss or a delay by a link rule can happen to the copies.
@@ -398,7 +305,7 @@ bool SharedLinks::may_stay_batch(const LinkParcel& batch) const {
 /// would allow.
 void SharedLinks::keep_order(LinkParcel& parcel) {
   const Topology& topology = simulation_.topology;
-  const bool is_slowed = parcel.is_packet() && has_slower_receiver(topology, parcel.id.from, parcel.to);
+  const bool is_slowed = has_slower_receiver(topology, parcel.id.from, parcel.to);
   const bool changes_latencies = topology.changing_links.changes_latencies();
   if (!is_slowed && !changes_latencies) return;
 
@@ -407,11 +314,8 @@ void SharedLinks::keep_order(LinkParcel& parcel) {
     parcel.position = std::max(parcel.position, latest.head + Duration(1) - parcel.head);
     latest.head = parcel.head + parcel.position;
   }
-  if (is_slowed) {
-    const Time received = parcel.head + topology.destinations[index(parcel.to)].down.of(parcel.bytes);
-    parcel.position += std::max(received - parcel.left, Duration::zero());
-  }
-  if (parcel.is_packet()) parcel.position = std::max(parcel.position, latest.tail - parcel.left);
+  if (is_slowed) wait_for_slower_receiver(topology, parcel);
+  parcel.position = std::max(parcel.position, latest.tail - parcel.left);
   latest.tail = std::max(latest.tail, parcel.left + parcel.position);
 
   if (latest_arrivals_.size() <= 2 * arrivals_kept_) return;

@@ -57,6 +57,20 @@ class SlotMap {
     if (empty()) clear_and_trim(buckets_);
   }
 
+  /// Removes the entries whose values the function selects. The others may get new slots.
+  template <class IsRemoved>
+  void erase_if(const IsRemoved& is_removed) {
+    std::vector<std::uint32_t> kept;
+    for (const std::uint32_t first : buckets_)
+      for (std::uint32_t slot = first; slot != kNone; slot = entries_[slot].next)
+        if (!is_removed(entries_[slot].value)) kept.push_back(slot);
+    std::ranges::sort(kept);
+
+    SlotMap rest;
+    for (const std::uint32_t slot : kept) rest.insert(entries_[slot].key, std::move(entries_[slot].value));
+    *this = std::move(rest);
+  }
+
   void clear() {
     entries_.clear();
     clear_and_trim(buckets_);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulator/engine/handover.hpp"
+#include "simulator/engine/queues/agent_queues.hpp"
 #include "simulator/engine/simulation.hpp"
 #include "simulator/engine/steps/link_delays.hpp"
 #include "simulator/engine/steps/stack_elements.hpp"
@@ -17,9 +18,12 @@ constexpr std::uint32_t kUnplacedStep = UINT32_MAX;
 /// All threads share the count of steps, so during the run an agent adds to it only after so many.
 constexpr std::uint64_t kStepsPerCount = 16;
 
-/// An agent's link books the time of a message when the message is queued, so the part after `until` is taken back.
-Duration uplink_busy_until(const Agent& agent, Time until) {
-  return agent.sending.busy - std::clamp(agent.uplink_free - until, Duration::zero(), agent.sending.busy);
+/// An agent's link books the time of a packet when the packet is queued, so the part after `until` is taken back. It
+/// books that of a body only afterwards.
+Duration uplink_busy_until(const Network& network, const Agent& agent, Time until) {
+  const AgentQueues* queues = network.agent_queues.empty() ? nullptr : network.agent_queues[index(agent.id)].get();
+  const Duration of_bodies = queues ? queues->outgoing.link.outlook(until).busy : Duration();
+  return agent.sending.busy + of_bodies - std::clamp(agent.uplink_free - until, Duration::zero(), agent.sending.busy);
 }
 
 std::uint32_t first_fault_entry(const FaultSources& sources) {
@@ -89,7 +93,7 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
   step.done = done;
   step.first_event = agent.log.events;
   step.first_message = agent.messages;
-  step.uplink_busy = uplink_busy_until(agent, done);
+  step.uplink_busy = uplink_busy_until(simulation_.network, agent, done);
 
   AgentSteps& own = log_.agents[index(agent.id)];
   const auto position = static_cast<std::uint32_t>(own.steps.size() - 1);
@@ -180,7 +184,7 @@ void StepRecorder::note_tcp_copy(const Agent& from, AgentId to, const TcpMessage
                                             .delayed_by = main_delaying_fault(to, message, passage.delayed_by),
                                             .lost_to = first_fault_entry(passage.lost_to),
                                             .leaves = passage.leaves,
-                                            .uplink_busy = uplink_busy_until(from, passage.leaves),
+                                            .uplink_busy = uplink_busy_until(simulation_.network, from, passage.leaves),
                                             .repair = passage.repair,
                                             .delay = passage.delay});
 }

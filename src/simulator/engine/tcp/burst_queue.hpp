@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "simulator/engine/agents/agent.hpp"
-#include "simulator/engine/queues/turn_queue.hpp"
+#include "simulator/engine/queues/packet_limits.hpp"
 #include "simulator/engine/tcp/burst.hpp"
 #include "simulator/scenario/scenario.hpp"
 

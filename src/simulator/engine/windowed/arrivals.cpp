@@ -202,7 +202,7 @@ void Arrivals::order() {
   sort_by_offset(keys_, room_, [this](std::uint64_t a, std::uint64_t b) {
     const CopyId& first = state_.broadcasts[a & kSlotMask].id;
     const CopyId& second = state_.broadcasts[b & kSlotMask].id;
-    return std::pair(first.from, first.number) < std::pair(second.from, second.number);
+    return std::tie(first.from, first.number, first.copy) < std::tie(second.from, second.number, second.copy);
   });
 }
 

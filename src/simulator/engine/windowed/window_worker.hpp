@@ -368,9 +368,25 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Puts what arrives before the next thing of the agent's own on its link. Requires that something is left to arrive.
   void land(Agent& to, Left& left) {
     const Time own = next_own();
+    if (is_part(found_.slot(landed_))) [[unlikely]] {
+      landed_ = land_each(to, left, own);
+      return;
+    }
+
     const bool steady = !simulation_.topology.outages.any() && !simulation_.network.trickles &&
                         !simulation_.network.link_faults.cuts() && !to.receives_in_turns && !one_by_one_;
-    landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
+    if (steady) landed_ = land_steadily(to, left, own);
+    if (!steady || (landed_ < found_.size() && is_part(found_.slot(landed_)))) landed_ = land_each(to, left, own);
+  }
+
+  bool is_part(std::uint32_t slot) const {
+    return MessagePart::may_have(state_.notices[slot].bytes) && MessagePart::of(*state_.broadcasts[slot].body);
+  }
+  /// A part can cause any event at its receiver, so it must not land ahead of time. It becomes a single message.
+  void take_as_single(const Agent& to, Time at, std::uint32_t slot) {
+    const Broadcast& part = state_.broadcasts[slot];
+    const std::uint32_t message = store(part.body, part.id.departed, part.bytes, Feed{state_.turns[slot]});
+    own_.push(part.id.entry(Occurrence::arrival, at, to.id, message));
   }
 
   /// Returns how many have landed by then.
@@ -380,6 +396,11 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const Time at = found_.time(i);
       const std::uint32_t slot = found_.slot(i);
       if (at >= own && (at > own || !arrival_first(to, at, slot))) break;
+      if (is_part(slot)) {
+        take_as_single(to, at, slot);
+        return i + 1;
+      }
+
       now_ = at;
       std::optional<DropReason> lost = found_.lost(i);
       if (simulation_.topology.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
@@ -387,10 +408,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
         pending_.push({at, slot, PendingArrival::fate_of(lost)});
       } else if (lost) {
         lost_.push({at, slot, PendingArrival::fate_of(lost)});
-      } else if (const Time through = pass_downlink(to, slot); through != kNever) {
-        come_through(left, at, through, slot);
       } else {
-        own = next_own();  // the postponed copy is now among the agent's own occurrences
+        if (const Time through = pass_downlink(to, slot); through != kNever) come_through(left, at, through, slot);
+        own = next_own();  // a copy that is postponed or meets a body adds to the agent's own occurrences
       }
     }
     return i;
@@ -406,7 +426,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Arrivals::Found found = found_;
     const Notice* const notices = state_.notices.data();
     const Time ends = std::min({ends_, simulation_.ending.stop_at(), found.time(landed_) + LongQueues::kThreshold});
-    const std::size_t first = landed_, end = landing_before(to, own);
+    const std::size_t first = landed_;
+    std::size_t end = landing_before(to, own);
     PendingArrival* next = pending_.room(end - first);
     to.copies_accepted += end - first;
     Downlink::Turn link(to.downlink);
@@ -422,10 +443,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const Time at = found.time(i);
       const std::uint32_t slot = found.slot(i);
       if (notices[slot].bytes != bytes) [[unlikely]] {
+        if (is_part(slot)) {
+          to.copies_accepted -= end - i;
+          end = i;
+          break;
+        }
         bytes = notices[slot].bytes;
         takes = simulation_.topology.routes.access[to.host].down.of(bytes);
         reach = presence_max(simulation_.network, to);
         if (tcp_) to_last_bit = takes;  // see queue_at_downlink()
+        if (MessagePart::may_have(bytes)) bytes = ~std::uint64_t{0};  // the next one of this size can be a part
       }
       const Time through = link.pass(takes, at + to_last_bit, reach);
       use.busy += takes;
@@ -914,7 +941,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
       if (copy == 0) wire.note_if_cut_off(to, way);
     }
     const auto arrival = [&](std::uint32_t slot) __attribute__((always_inline)) {
-      QueueEntry entry = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to, slot);
+      QueueEntry entry = departure.id.with_copy(departure.id.copy + copy).entry(Occurrence::arrival, way.tail, to, slot);
       entry.local = simulation_.topology.destinations[index(to)].host == from.host;
       entry.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
       return entry;

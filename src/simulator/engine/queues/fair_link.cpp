@@ -1,0 +1,558 @@
+#include "simulator/engine/queues/fair_link.hpp"
+
+#include <utility>
+
+#include "core/assert.hpp"
+#include "simulator/engine/queues/packet_limits.hpp"
+#include "simulator/engine/queues/slot_list.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The bodies are estimated again once the share has changed by this many percent. That needs a fixed part of them to
+/// come or go, so each body pays for a fixed number of revisions.
+constexpr std::uint64_t kShareChangePercent = 130;
+/// A body gets a revision if its end has moved by this many percent of its remaining time.
+constexpr std::int64_t kRevisionPercent = 15;
+
+template <class Entry>
+void push_on_heap(std::vector<Entry>& heap, const Entry& entry) {
+  heap.push_back(entry);
+  std::push_heap(heap.begin(), heap.end());
+}
+
+template <class Entry>
+Entry pop_from_heap(std::vector<Entry>& heap) {
+  std::pop_heap(heap.begin(), heap.end());
+  const Entry entry = heap.back();
+  heap.pop_back();
+  return entry;
+}
+
+}  // namespace
+
+void FairLink::restart(Time at, const LinkRate& rate, Duration offset, bool gives_estimates) {
+  CONCLAVE_ASSERT(idle());
+  clock_ = at;
+  rate_ = rate;
+  offset_ = offset;
+  gives_estimates_ = gives_estimates;
+  told_weight_ = 0;
+  work_left_ = 0;
+  lowest_.changed.clear();
+  for (Level& each : higher_) each.changed.clear();
+  if (empty()) {
+    clear_and_trim(lowest_.turns);
+    for (Level& each : higher_) clear_and_trim(each.turns);
+    clear_and_trim(bodies_);
+    clear_and_trim(free_);
+  }
+
+  // With the present rate as the reference, a lone message is exact to the nanosecond. An instant one measures nothing.
+  LinkRate::Period period = rate.at(at + offset);
+  const bool is_steady = period.until == kNever;
+  while (period.rate == SerialisationRate::instant() && period.until != kNever) period = rate.at(period.until);
+  reference_ = period.rate;
+  capacity_ = kReference;
+  rate_changes_ = is_steady ? kNever : at;
+  follow_rate();
+}
+
+bool FairLink::is_contended(std::uint8_t priority) const {
+  const Level& of = level(priority);
+  return of.weight > 0 || (of.packets > 0 && (of.latest_packet > of.virtual_time || bodies_left_ > paced_));
+}
+
+// Time.
+
+void FairLink::advance(Time now) {
+  while (clock_ < now && !has_due_packet() && !has_estimates()) {
+    const Duration to_turn = time_to_turn();
+    const Duration step = std::min({to_turn, time_to_paced_end(), rate_changes_ - clock_, now - clock_});
+    if (bodies_left_ > 0) spend(step, step == to_turn);
+    clock_ += step;
+    follow_rate();
+    if (bodies_left_ > 0) settle();
+  }
+}
+
+/// Each nanosecond goes to the sharing bodies, to the paced ones, or to `unused_`.
+void FairLink::spend(Duration step, bool reaches_turn) {
+  const auto work_at = [step](std::uint64_t rate) {
+    return static_cast<Tag>(Wide(step.count()) * rate >> (kRateBits - kTagBits));
+  };
+
+  Level& top = level(top_);
+  if (top.weight == 0) {
+    unused_ += work_at(spare());
+    work_left_ -= work_at(reserved_);
+    busy_ += capacity_ == kReference ? work_at(reserved_) : (work_at(reserved_) << kRateBits) / capacity_;
+    return;
+  }
+
+  top.virtual_time = reaches_turn ? top.turns.front().tag : top.virtual_time + work_at(spare()) / top.weight;
+  work_left_ -= work_at(capacity_);
+  busy_ += Tag{step.count()} << kTagBits;
+  if (top_ > 0) paused_ += step;
+}
+
+void FairLink::occupy_until(Time until) {
+  CONCLAVE_ASSERT(until >= clock_);
+  if (paced_ > 0) paused_ += until - clock_;
+  clock_ = until;
+  follow_rate();
+}
+
+std::uint64_t FairLink::capacity_at(SerialisationRate rate) const {
+  constexpr std::uint64_t kMeasuredBytes = 1 << 23, kCapacityMax = std::uint64_t{1} << 62;
+  const auto usual = static_cast<Wide>(reference_.of(kMeasuredBytes).count());
+  const auto takes = static_cast<Wide>(rate.of(kMeasuredBytes).count());
+  if (takes == 0) return kCapacityMax;
+  return static_cast<std::uint64_t>(std::clamp<Wide>((usual << kRateBits) / takes, 1, kCapacityMax));
+}
+
+void FairLink::follow_rate() {
+  if (clock_ < rate_changes_) return;
+  const LinkRate::Period period = rate_.at(clock_ + offset_);
+  rate_changes_ = period.until == kNever ? kNever : period.until - offset_;
+  capacity_ = capacity_at(period.rate);
+  share_fastest();
+}
+
+Duration FairLink::time_until(const Level& of, Tag tag) const {
+  const Wide work = static_cast<Wide>(std::max<Tag>(tag - of.virtual_time, 0)) * std::max<std::uint64_t>(of.weight, 1)
+                    << (kRateBits - kTagBits);
+  const std::uint64_t rate = std::max<std::uint64_t>(spare(), 1);
+  const Wide ns = rate == kReference ? (work + kReference - 1) >> kRateBits : (work + rate - 1) / rate;
+  return Duration(static_cast<std::int64_t>(std::min<Wide>(ns, nanoseconds(kFarFuture))));
+}
+
+Duration FairLink::time_to_turn() const {
+  const Level& top = level(top_);
+  return top.weight == 0 ? Duration::max() : time_until(top, top.turns.front().tag);
+}
+
+Duration FairLink::time_to_paced_end() const {
+  if (paced_ == 0 || top_ > 0) return Duration::max();
+  return Time(Duration(paced_ends_.front().key)) + paused_ - clock_;
+}
+
+Time FairLink::next_due() const {
+  if (has_due_packet() || has_estimates()) return clock_;
+  if (packets_left_ == 0 && (!gives_estimates_ || bodies_left_ == 0)) return kNever;
+
+  const Duration step = std::min({time_to_turn(), time_to_paced_end(), rate_changes_ - clock_});
+  return step < kFarFuture - clock_ ? clock_ + step : kNever;
+}
+
+/// Begins and ends the bodies that are due. Afterwards each level has sharing bodies, a due packet, or no turns.
+void FairLink::settle() {
+  while (paced_ > 0 && Time(Duration(paced_ends_.front().key)) + paused_ <= clock_) {
+    const Mark ended = pop_from_heap(paced_ends_);
+    if (bodies_[ended.id].version != ended.version) continue;
+    suspend(ended.id);
+    finish(ended.id);
+  }
+
+  settle(lowest_);
+  top_ = 0;
+  for (std::size_t i = 0; i < higher_.size(); i++) {
+    settle(higher_[i]);
+    if (!higher_[i].turns.empty()) top_ = static_cast<std::uint8_t>(i + 1);
+  }
+}
+
+void FairLink::settle(Level& of) {
+  while (!of.turns.empty()) {
+    const Turn turn = of.turns.front();
+    const bool is_void = !turn.is_packet() && bodies_[turn.id].version != turn.version;
+    if (!is_void) {
+      if (of.weight == 0) of.virtual_time = std::max(of.virtual_time, turn.tag);
+      if (turn.is_packet() || turn.tag > of.virtual_time) return;
+    }
+
+    pop_from_heap(of.turns);
+    if (is_void) continue;
+    if (bodies_[turn.id].state == State::waiting) {
+      place(turn.id);
+      note_change(turn.id);
+    } else {
+      suspend(turn.id);
+      finish(turn.id);
+    }
+  }
+}
+
+// Packets.
+
+bool FairLink::has_due_packet() const {
+  if (packets_left_ == 0) return false;
+  const Level& top = level(top_);
+  return top.packets > 0 && top.turns.front().tag <= top.virtual_time;
+}
+
+bool FairLink::may_pass(Tag after, std::uint8_t priority) const {
+  if (idle()) return true;
+  return after <= level(priority).virtual_time && (priority > top_ || (priority == top_ && !has_due_packet()));
+}
+
+FairLink::Tag FairLink::tag_after_packet(Tag after, std::uint64_t bytes, std::uint8_t priority) const {
+  return present(after, priority) + (is_contended(priority) ? Tag{reference_.of(bytes).count()} << kTagBits : 0);
+}
+
+void FairLink::add_packet(Tag after, std::uint32_t item, std::uint8_t priority) {
+  Level& of = level(priority);
+  const Tag tag = std::max(after, of.virtual_time);
+  push_on_heap(of.turns, {tag, Turn::kPacket | ++orders_, item, 0});
+  of.latest_packet = std::max(of.latest_packet, tag);
+  of.packets++;
+  packets_left_++;
+  settle();
+}
+
+void FairLink::pop_packet() {
+  Level& top = level(top_);
+  CONCLAVE_ASSERT(top.turns.front().is_packet());
+  pop_from_heap(top.turns);
+  top.packets--;
+  packets_left_--;
+  settle();
+}
+
+void FairLink::remove_packets_if(const std::function<bool(std::uint32_t)>& is_removed) {
+  for (std::uint8_t priority = 0; priority <= higher_.size(); priority++) {
+    Level& of = level(priority);
+    const auto removed = static_cast<std::uint32_t>(
+        std::erase_if(of.turns, [&](const Turn& turn) { return turn.is_packet() && is_removed(turn.id); }));
+    std::make_heap(of.turns.begin(), of.turns.end());
+    of.packets -= removed;
+    packets_left_ -= removed;
+  }
+  settle();
+}
+
+std::vector<std::uint32_t> FairLink::packets() const {
+  std::vector<std::uint32_t> items;
+  for (std::uint8_t priority = 0; priority <= higher_.size(); priority++)
+    for (const Turn& turn : level(priority).turns)
+      if (turn.is_packet()) items.push_back(turn.id);
+  return items;
+}
+
+// Bodies.
+
+FairLink::BodyId FairLink::begin(const NewBody& added) {
+  CONCLAVE_ASSERT(added.message_bytes > kPacketBytes && added.weight > 0);
+  auto id = static_cast<BodyId>(bodies_.size());
+  if (free_.empty()) {
+    bodies_.emplace_back();
+  } else {
+    id = free_.back();
+    free_.pop_back();
+  }
+
+  // The times of the body and of its last packet add up to exactly that of the whole message.
+  const Duration work = reference_.of(added.message_bytes) - reference_.of(kPacketBytes);
+  Level& of = level(added.priority);
+  Body& body = bodies_[id];
+  body = {.rest = std::max<Tag>(Tag{work.count()} << kTagBits, 1),
+          .until = added.until,
+          .fed_at = clock_,
+          .unfed = work,
+          .weight = added.weight,
+          .open = added.weight,
+          .item = added.item,
+          .version = body.version,
+          .priority = added.priority,
+          .state = State::waiting};
+  bodies_left_++;
+  work_left_ += body.rest * body.weight;
+
+  if (added.after > of.virtual_time) {
+    body.end = added.after + body.rest;
+    push_on_heap(of.turns, {added.after, ++orders_, id, body.version});
+  } else {
+    place(id);
+    note_change(id);
+  }
+  settle();
+  return id;
+}
+
+void FairLink::revise(BodyId id, Time until) {
+  Body& body = bodies_[id];
+  if (body.state == State::done || body.open < body.weight) return;
+
+  const Duration feeding = std::max(body.until - body.fed_at, Duration(1));
+  const Duration left = std::clamp(body.until - clock_, Duration::zero(), feeding);
+  body.unfed = Duration(static_cast<std::int64_t>(Tag{body.unfed.count()} * left.count() / feeding.count()));
+  body.fed_at = clock_;
+  body.until = until;
+  if (body.state == State::waiting) return;
+
+  const bool was_paced = body.state == State::paced;
+  suspend(id);
+  if (was_paced) make_up(body, body.rest - std::max<Tag>(Tag{body.unfed.count()} << kTagBits, 1));
+  place(id);
+  note_change(id);
+  settle();
+}
+
+FairLink::Tag FairLink::close(BodyId id, std::uint32_t copies) {
+  Body& body = bodies_[id];
+  CONCLAVE_ASSERT(copies <= body.open);
+  body.open -= copies;
+
+  if (body.state == State::done) {
+    if (body.open == 0) remove(id);
+  } else if (body.state == State::paced) {
+    suspend(id);
+    make_up(body, body.rest);
+    if (body.rest > 0) {
+      share(id);
+      share_fastest();
+    } else {
+      finish(id);
+    }
+    settle();
+  }
+  return body.state == State::done || body.state == State::free ? 0 : body.end;
+}
+
+/// A paced body whose bits have come early takes the time that nobody else has had. Requires that it is suspended.
+void FairLink::make_up(Body& body, Tag most) {
+  const Tag made_up = std::min((unused_ - body.unused_before) / body.weight, most);
+  if (made_up <= 0) return;
+
+  body.rest -= made_up;
+  unused_ -= made_up * body.weight;
+  work_left_ -= made_up * body.weight;
+  busy_ += (made_up * body.weight << kRateBits) / capacity_;
+}
+
+/// Paces a body if that needs less than an equal share, and otherwise lets it share.
+void FairLink::place(BodyId id) {
+  Body& body = bodies_[id];
+  const Duration lasts = body.until - clock_;
+  const bool may_pace = body.open == body.weight && body.priority == 0 && lasts > Duration::zero();
+  const Wide rate =
+      may_pace ? ((static_cast<Wide>(body.rest) << (kRateBits - kTagBits)) + lasts.count() - 1) / lasts.count() : 0;
+
+  if (may_pace && rate * (lowest_.weight + body.weight) < capacity_ - reserved_) {
+    body.state = State::paced;
+    body.rate = static_cast<std::uint64_t>(rate);
+    body.end = nanoseconds(body.until - paused_);
+    body.unused_before = unused_;
+    reserved_ += body.rate * body.weight;
+    paced_++;
+    mark(paced_ends_, static_cast<std::int64_t>(body.end), id);
+    mark(paced_rates_, -static_cast<std::int64_t>(body.rate), id);
+  } else {
+    share(id);
+  }
+  share_fastest();
+}
+
+void FairLink::share(BodyId id) {
+  Body& body = bodies_[id];
+  Level& of = level(body.priority);
+  body.state = State::sharing;
+  body.end = of.virtual_time + body.rest;
+  of.weight += body.weight;
+  push_on_heap(of.turns, {body.end, ++orders_, id, body.version});
+  if (!gives_estimates_) return;
+
+  body.place = static_cast<std::uint32_t>(of.sharing.size());
+  of.sharing.push_back(id);
+}
+
+/// Lets the paced bodies share that have more than an equal share.
+void FairLink::share_fastest() {
+  while (paced_ > 0 && static_cast<Wide>(-paced_rates_.front().key) * lowest_.weight + reserved_ > capacity_) {
+    const Mark fastest = pop_from_heap(paced_rates_);
+    if (bodies_[fastest.id].version != fastest.version) continue;
+    suspend(fastest.id);
+    share(fastest.id);
+  }
+  CONCLAVE_ASSERT(reserved_ <= capacity_);
+}
+
+/// Takes a paced or sharing body out of service, and leaves its remaining work in `rest`.
+void FairLink::suspend(BodyId id) {
+  Body& body = bodies_[id];
+  body.version++;
+  if (body.state == State::paced) {
+    const Tag lasts = std::max<Tag>(body.end + paused_.count() - nanoseconds(clock_), 0);
+    body.rest = std::clamp<Tag>(lasts * body.rate >> (kRateBits - kTagBits), 1, body.rest);
+    reserved_ -= body.rate * body.weight;
+    if (--paced_ > 0) return;
+    paced_ends_.clear();
+    paced_rates_.clear();
+    return;
+  }
+
+  Level& of = level(body.priority);
+  body.rest = std::max<Tag>(body.end - of.virtual_time, 1);
+  of.weight -= body.weight;
+  if (!gives_estimates_) return;
+
+  of.sharing[body.place] = of.sharing.back();
+  bodies_[of.sharing.back()].place = body.place;
+  of.sharing.pop_back();
+}
+
+void FairLink::finish(BodyId id) {
+  bodies_[id].state = State::done;
+  if (--bodies_left_ == 0) work_left_ = 0;
+  if (bodies_[id].open == 0) remove(id);
+}
+
+/// Frees the slot of a body in any state. The caller must settle the link unless the body is done.
+void FairLink::remove(BodyId id) {
+  Body& body = bodies_[id];
+  if (body.state == State::paced || body.state == State::sharing) suspend(id);
+  if (body.state != State::done) {
+    work_left_ -= body.rest * body.weight;
+    bodies_left_--;
+  }
+
+  body.version++;
+  body.state = State::free;
+  free_.push_back(id);
+}
+
+void FairLink::withdraw(BodyId id) {
+  CONCLAVE_ASSERT(bodies_[id].open > 0 && bodies_[id].state != State::free);
+  remove(id);
+  settle();
+}
+
+void FairLink::remove_bodies_if(const std::function<bool(BodyId, std::uint32_t)>& is_removed) {
+  for (const BodyId id : bodies())
+    if (is_removed(id, bodies_[id].item)) remove(id);
+  settle();
+}
+
+std::vector<FairLink::BodyId> FairLink::bodies() const {
+  std::vector<BodyId> ids;
+  for (BodyId id = 0; id < bodies_.size(); id++)
+    if (bodies_[id].state != State::free) ids.push_back(id);
+  return ids;
+}
+
+void FairLink::mark(std::vector<Mark>& heap, std::int64_t key, BodyId id) {
+  constexpr std::size_t kVoidMarksKept = 32;
+  if (heap.size() > 2 * std::size_t{paced_} + kVoidMarksKept) {
+    std::erase_if(heap, [this](const Mark& each) { return bodies_[each.id].version != each.version; });
+    std::make_heap(heap.begin(), heap.end());
+  }
+  push_on_heap(heap, {key, id, bodies_[id].version});
+}
+
+// Estimates.
+
+void FairLink::note_change(BodyId id) {
+  if (gives_estimates_) level(bodies_[id].priority).changed.push_back(id);
+}
+
+bool FairLink::has_share_changed() const {
+  const std::uint64_t weight = level(top_).weight;
+  if (weight == 0) return top_ != told_top_;
+
+  const Wide share = Wide{spare()} * told_weight_, told_share = Wide{told_spare_} * weight;
+  return told_weight_ == 0 || top_ != told_top_ || 100 * share > kShareChangePercent * told_share ||
+         kShareChangePercent * share < 100 * told_share;
+}
+
+bool FairLink::has_estimates() const {
+  return gives_estimates_ && bodies_left_ > 0 && (!level(top_).changed.empty() || has_share_changed());
+}
+
+const std::vector<FairLink::Estimate>& FairLink::take_estimates() {
+  thread_local std::vector<Estimate> estimates;
+  estimates.clear();
+
+  Level& top = level(top_);
+  if (top_ != told_top_) {
+    // The bodies of lower priorities have stopped, or go on.
+    for (const BodyId id : bodies())
+      if (bodies_[id].estimates > 0) estimate(id, estimates);
+  }
+  if (has_share_changed()) {
+    told_weight_ = top.weight;
+    told_spare_ = spare();
+    told_top_ = top_;
+    top.changed.insert(top.changed.end(), top.sharing.begin(), top.sharing.end());
+  }
+
+  for (const BodyId id : top.changed)
+    if (bodies_[id].priority == top_) estimate(id, estimates);
+  top.changed.clear();
+  return estimates;
+}
+
+void FairLink::estimate(BodyId id, std::vector<Estimate>& estimates) {
+  Body& body = bodies_[id];
+  if (body.state != State::sharing && body.state != State::paced) return;
+
+  const bool is_paced = body.state == State::paced;
+  const Time passed = is_paced ? Time(Duration(static_cast<std::int64_t>(body.end))) + paused_
+                               : clock_ + time_until(level(body.priority), body.end);
+  const bool has_stopped = body.priority < top_;
+  const Time until = std::min(has_stopped ? clock_ + kLongestDuration : std::max(body.until, passed), kFarFuture);
+
+  if (body.estimates > 0) {
+    const Tag rest = is_paced ? body.rest : body.end - level(body.priority).virtual_time;
+    const Tag moved = std::chrono::abs(until - body.told).count(), lasts = (until - clock_).count();
+    if (rest >> kTagBits <= reference_.of(kPacketBytes).count() || 100 * moved <= kRevisionPercent * lasts) return;
+  }
+
+  body.told = until;
+  estimates.push_back({id, body.item, until, body.estimates++, !has_stopped && !is_paced && passed > body.until});
+}
+
+// Figures.
+
+Time FairLink::time_of(Tag tag, std::uint8_t priority) const {
+  return std::min(clock_ + time_until(level(priority), tag), kFarFuture);
+}
+
+std::uint64_t FairLink::bytes_until(Tag tag, std::uint8_t priority, Time now) const {
+  const Level& of = level(priority);
+  Tag work = tag - of.virtual_time;
+  if (priority == top_ && of.weight > 0 && now > clock_)
+    work -= (Tag{(now - clock_).count()} * spare() >> (kRateBits - kTagBits)) / of.weight;
+  if (work <= 0 || reference_ == SerialisationRate::instant()) return 0;
+
+  const Duration takes(static_cast<std::int64_t>(std::min<Tag>(work >> kTagBits, kLongestDuration.count())));
+  return reference_.parts_in(takes) / SerialisationRate::kPartsOfByte;
+}
+
+Duration FairLink::take_busy_time() {
+  const Tag whole_ns = busy_ >> kTagBits;
+  busy_ -= whole_ns << kTagBits;
+  return Duration(static_cast<std::int64_t>(whole_ns));
+}
+
+/// A link without waiting packets is advanced only by inputs, so its bodies may have ended since.
+FairLink::Outlook FairLink::outlook(Time until) const {
+  if (bodies_left_ == 0) return {};
+  const bool is_paced = level(top_).weight == 0 && reserved_ > 0;
+
+  Outlook ahead{{}, std::min(clock_, until)};
+  for (Tag work = work_left_; work > 0 && ahead.ends < until;) {
+    const LinkRate::Period period = rate_.at(ahead.ends + offset_);
+    const Time ends = period.until == kNever ? until : std::min(until, period.until - offset_);
+    const std::uint64_t capacity = capacity_at(period.rate), rate = is_paced ? std::min(reserved_, capacity) : capacity;
+    const Tag needs = (work << (kRateBits - kTagBits)) / rate,
+              lasts = std::min<Tag>(needs, (ends - ahead.ends).count());
+
+    ahead.busy += Duration(static_cast<std::int64_t>(lasts * rate / capacity));
+    ahead.ends += Duration(static_cast<std::int64_t>(lasts));
+    work = lasts == needs ? 0 : work - (lasts * rate >> (kRateBits - kTagBits));
+  }
+  return ahead;
+}
+
+}  // namespace conclave

@@ -1,0 +1,207 @@
+// The receiver's own link while it has bodies. At other times packets pass it as network/downlink.hpp describes.
+//
+// A packet arrives with its last bit, so the link is advanced only to its first. The packet can then use the time in
+// which it was arriving.
+
+#include <algorithm>
+#include <utility>
+
+#include "simulator/engine/network/wire.hpp"
+#include "simulator/engine/queues/queued_transport.hpp"
+
+namespace conclave {
+
+/// Prepares the link for an input at this time. Call serve_downlink() after that input.
+IncomingLink& QueuedTransport::open_downlink(Agent& to, Time at) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  if (std::exchange(to.receives_in_turns, true)) {
+    downlink.link.advance(at);
+    return downlink;
+  }
+
+  // Estimates show when a body begins, which matters only to an outage of the link.
+  const bool can_fail = simulation_.topology.outages.downlinks.contains(to.host);
+  downlink.link.restart(std::max(at, to.downlink.free_at()),
+                        simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
+  downlink.tags.clear();
+  return downlink;
+}
+
+/// `slot` is that of the IncomingBody.
+void QueuedTransport::begin_body(Agent& to, const MessagePart& head, std::uint32_t slot) {
+  IncomingLink& downlink = open_downlink(to, now_);
+  const WholeMessage& message = head.message;
+  const FairLink::Tag* tag = message.is_transfer ? nullptr : downlink.tags.find({index(message.id.from)});
+
+  IncomingBody& incoming = downlink.bodies.at_slot(slot);
+  incoming.body =
+      downlink.link.begin({tag ? *tag : 0, message.bytes, std::min(now_ + head.lasts, kFarFuture), 1, slot});
+  incoming.began = now_;
+  incoming.outage = to.outage;
+  serve_downlink(to);
+}
+
+void QueuedTransport::end_body(Agent& to, const PartArrival& last, IncomingBody& incoming) {
+  const WholeMessage& message = last.part.message;
+  const std::uint64_t bytes = message.last_packet_bytes();
+  const Time first_bit = now_ - std::max(last.feed, simulation_.topology.destinations[index(to.id)].down.of(bytes));
+  IncomingLink& downlink = open_downlink(to, first_bit);
+  const FairLink::BodyId body = std::exchange(incoming.body, FairLink::kNoBody);
+  const FairLink::Tag after = body == FairLink::kNoBody ? 0 : downlink.link.close(body, 1);
+
+  // A slower link lengthens the message's time even on an idle route, which is no wait.
+  const Time begins = first_bit + last.feed - last.alone;
+  const Duration alone = simulation_.network.downlink_rate(simulation_.topology, to).crossing(message.bytes, begins);
+  IncomingPacket packet{message.id, message.body,       bytes, now_, std::max(now_, begins + alone),
+                        true,       message.is_transfer};
+  driver_.arrive_at(add_incoming(to, std::move(packet), after), to, {message.id, message.body});
+}
+
+/// Forgets a message that is lost or cancelled, and takes it off the link.
+void QueuedTransport::withdraw_body(Agent& to, const CopyId& id) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  const auto key = IncomingLink::key_of(id);
+  const IncomingBody* incoming = downlink.bodies.find(key);
+  if (!incoming) return;
+  if (incoming->lost || incoming->outage != to.outage || !to.running) return downlink.bodies.erase(key);
+
+  FairLink& link = open_downlink(to, now_).link;
+  if (incoming->body != FairLink::kNoBody) {
+    link.withdraw(incoming->body);
+  } else {
+    link.remove_packets_if([&](std::uint32_t slot) {
+      if (IncomingLink::key_of(downlink.waiting[slot].id) != key) return false;
+      downlink.waiting.remove(slot);
+      return true;
+    });
+    link.remove_bodies_if([&](FairLink::BodyId, std::uint32_t slot) { return downlink.bodies.key_at(slot) == key; });
+  }
+  downlink.bodies.erase(key);
+  serve_downlink(to);
+}
+
+Time QueuedTransport::pass_beside_bodies(Time now, Agent& to, const Carried& message, std::uint64_t bytes,
+                                         Time first_bit) {
+  now_ = now;
+  open_downlink(to, first_bit);
+  return add_incoming(to, {message.id, message.body, bytes, now, now}, 0);
+}
+
+/// `after` is the tag at which the packet's body is through. Returns what pass_beside_bodies() does.
+Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  FairLink& link = downlink.link;
+  if (!packet.is_transfer && link.is_contended(0)) {
+    FairLink::Tag& tag = downlink.tags[{index(packet.id.from)}];
+    after = std::max(after, tag);
+    tag = link.tag_after_packet(after, packet.bytes, 0);
+  }
+
+  Time through = kNever;
+  if (link.may_pass(after, 0)) {
+    through = pass_own_link(to, std::move(packet), true);
+  } else {
+    link.add_packet(after, downlink.waiting.add(std::move(packet)), 0);
+  }
+  serve_downlink(to);
+  return through;
+}
+
+/// Gives a packet the link's next time. Returns when it is through if the caller may deliver it, and otherwise kNever.
+Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, bool may_return) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  const Time begins = downlink.link.clock(), stop_at = simulation_.ending.stop_at();
+  const Duration takes = simulation_.network.downlink_rate(simulation_.topology, to).crossing(packet.bytes, begins);
+  downlink.link.occupy_until(std::min(begins + takes, kFarFuture));
+  const Time through = std::max(now_, downlink.link.clock());
+
+  to.copies_accepted++;
+  to.receiving.busy += takes;
+  to.receiving.waited += std::max(std::min(through, stop_at) - packet.unhindered, Duration::zero());
+  simulation_.meters.note_downlink_wait(to, through - packet.unhindered);
+
+  IncomingBody whole{.began = std::max(begins, packet.arrived)};
+  if (packet.ends_body) {
+    const auto key = IncomingLink::key_of(packet.id);
+    if (judges_) whole = *downlink.bodies.find(key);
+    downlink.bodies.erase(key);
+  }
+
+  const OutageSchedule& outages = simulation_.topology.outages;
+  std::optional<DropReason> lost;
+  if (!packet.is_transfer && off_during(outages.downlinks, to.host, whole.began, through)) lost = DropReason::link_off;
+  if (whole.duplicates > 0 && !lost && !off_during(outages.hosts, to.host, now_, through))
+    post_duplicates(
+        {.id = packet.id, .body = packet.body, .to = to.id, .left = through, .stage = LinkParcel::Stage::through},
+        whole.duplicates, whole.gap);
+
+  if (may_return && !lost && !packet.is_transfer && downlink.passing.empty()) return through;
+  downlink.passing.push({through, packet.id, std::move(packet.body), lost, packet.is_transfer});
+  return kNever;
+}
+
+/// Passes the packets that are due, and schedules the next event of the link.
+void QueuedTransport::serve_downlink(Agent& to) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  FairLink& link = downlink.link;
+  const auto pass = [&](std::uint32_t slot) {
+    pass_own_link(to, std::move(downlink.waiting[slot]), false);
+    downlink.waiting.remove(slot);
+    return true;
+  };
+  link.serve(now_, pass, [&](const FairLink::Estimate& estimate) {
+    if (estimate.revision == 0) downlink.bodies.at_slot(estimate.item).began = link.clock();
+  });
+
+  to.receiving.busy += link.take_busy_time();
+  to.downlink.restart(link.clock());
+  to.receives_in_turns = !link.idle() || !downlink.passing.empty();
+
+  const Time due = std::min(link.next_due(), downlink.passing.empty() ? kNever : downlink.passing.front().through);
+  if (due >= downlink.due) return;
+  downlink.due = due;
+  driver_.remind(queue_entry(QueueEvent::receiving, due, to.id));
+}
+
+void QueuedTransport::on_receiving(Agent& to) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  if (downlink.due != now_) return;
+  downlink.due = kNever;
+
+  const Time now = now_;
+  while (!downlink.passing.empty() && downlink.passing.front().through <= now) {
+    const IncomingLink::Passing packet = downlink.passing.pop();
+    driver_.hand_over(to, {packet.id, packet.body}, packet.lost);
+  }
+  now_ = now;
+  if (to.receives_in_turns) serve_downlink(to);
+}
+
+/// The messages whose last packets are still to come are dropped when these arrive.
+void QueuedTransport::drop_incoming(Agent& to) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  FairLink& link = downlink.link;
+  if (std::exchange(to.receives_in_turns, false)) link.advance(now_);
+  to.receiving.busy += link.take_busy_time();
+  if (!link.idle()) to.downlink.restart(now_);
+  downlink.due = kNever;
+
+  while (!downlink.passing.empty()) {
+    const IncomingLink::Passing packet = downlink.passing.pop();
+    to.receiving.waited -= std::min(std::min(packet.through, simulation_.ending.stop_at()) - now_, to.receiving.waited);
+    if (!packet.is_transfer) driver_.hand_over(to, {packet.id, packet.body}, DropReason::host_off);
+  }
+
+  for (const IncomingPacket& packet : downlink.waiting.slots()) {
+    if (!packet.body) continue;
+    if (packet.ends_body) downlink.bodies.erase(IncomingLink::key_of(packet.id));
+    if (packet.is_transfer) continue;
+    to.copies_accepted++;
+    to.receiving.waited += std::max(now_ - packet.unhindered, Duration::zero());
+    driver_.hand_over(to, {packet.id, packet.body}, DropReason::host_off);
+  }
+  downlink.waiting.clear();
+  link = {};
+}
+
+}  // namespace conclave
