@@ -388,7 +388,7 @@ template <class FeedOf>
   if (simulation_.network.link_faults.cuts()) [[unlikely]]
     if (simulation_.network.link_faults.cuts(to.id) || !feed().is_even() || now_ < to.postponed_until)
       return pass_or_postpone(to, message, bytes, feed());
-  if (to.receives_in_turns) [[unlikely]] {
+  if (to.receives_bodies) [[unlikely]] {
     const Duration arriving = simulation_.network.trickles ? std::max(takes, feed().lasts) : takes;
     return queues_->pass_beside_bodies(now_, to, message, bytes, now_ - arriving);
   }

@@ -96,7 +96,7 @@ template <class Derived>
 /// Returns when the link has carried a copy whose true last bit is there now, or kNever if it is lost in the queue.
 template <class Derived>
 Time Mechanics<Derived>::pass_inflow(Agent& to, const Carried& message, const Inflow& inflow) {
-  if (to.receives_in_turns) return queues_->pass_beside_bodies(now_, to, message, inflow.bytes(), inflow.first_bit());
+  if (to.receives_bodies) return queues_->pass_beside_bodies(now_, to, message, inflow.bytes(), inflow.first_bit());
   const auto [through, busy] = inflow.pass(to.downlink, simulation_.network.downlink_rate(simulation_.topology, to),
                                            now_, presence_max(simulation_.network, to));
 

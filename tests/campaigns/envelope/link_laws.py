@@ -233,7 +233,7 @@ def loss_law(run: Run) -> Optional[str]:
             return f"{copy} was dropped as {reason} without a cause"
 
         # A copy that only waits during the outage of a link survives. Under a limit, its time on the route is not known.
-        # A message in pieces takes turns with others, so it can end long after its first piece was lost.
+        # A large message shares its links with others, so it can end long after its first bytes were lost.
         if outage.link and copy.bits > SEGMENT_BITS and not copy.is_flow and run.variant.model != "tcp":
             if copy.sent_s > outage.end_s + ROUNDING_S:
                 return f"{copy} was dropped, although it was sent after the outage"

@@ -93,10 +93,10 @@ class KnownAnswers(CodedTest):
         def latency(**options):
             return self.coded(peers(4, payload=2_000_000, **options))["time_to_100_members_ns"]["max"]
 
-        # The origin sends 3 fragments, and each relay forwards its own twice. Copies take turns in 16 pieces each, so a
-        # member has its second fragment one piece before the end of 3 + 2 transmissions.
+        # The origin sends 3 fragments, and each relay forwards its own twice. Copies share their links, so a
+        # member has its second fragment one packet before the end of 3 + 2 transmissions.
         fragment_bytes = message_bytes(2_000_000, 2, 4)
-        self.assertEqual(4_000_000 + 8 * (5 * fragment_bytes - fragment_bytes // 16), latency())
+        self.assertEqual(4_000_000 + 8 * (5 * fragment_bytes - 1500), latency())
         self.assertEqual(latency() + 6_000_000, latency(decode_per_mb="3ms"))
         self.assertEqual(latency() + 2_000_000, latency(encode_per_mb="1ms"))  # the origin's part precedes the dispersal
         self.assertEqual(2_000_000, self.coded(peers(4, payload=2_000_000, encode_per_mb="1ms"))["by_broadcast"][0]["dispersed_ns"])

@@ -181,7 +181,7 @@ class OutagesOfQueues(LinkRules):
         for sections in ({"platform": "{ star: { upload: 10Gbps, download: 8Mbps } }"}, {"faults": limit("8Mbps, agents: b")}):
             metrics = self.metrics(groups, outages="[{ link: host-10.link, at: 350ms, until: 550ms }]", **sections)
 
-            # All ten copies for that host take turns throughout the outage.
+            # All ten copies for that host share its link throughout the outage.
             self.assertEqual(200 - 10, metrics["messages_delivered"])
 
     def test_tcp_repeats_what_an_outage_has_lost_and_keeps_the_order(self):

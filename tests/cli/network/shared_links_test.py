@@ -92,7 +92,7 @@ class Laws(SharedLinks):
 
         others = [other for other in copies if other.sent_s < copy.ended_s and other.ended_s > copy.sent_s]
         most_s = sum(max((other.bits / route[link] for link in self.route(other) if link in route), default=0) for other in others)
-        self.assertLessEqual(took_s, 1.1 * most_s + sum(64_000 * 8 / bps for bps in route.values()), copy)
+        self.assertLessEqual(took_s, 1.1 * most_s + sum(16_000 * 8 / bps for bps in route.values()), copy)
 
     def check_round(self, copies):
         busy_s = collections.Counter()
@@ -150,10 +150,10 @@ class Cases(SharedLinks):
         self.assertEqual(result["fingerprint"], self.simulate({**scenario, "executor": "exact"})[0]["fingerprint"])
 
     def test_a_burst_of_packets_leaves_half_the_link_to_an_earlier_message(self):
-        """The message of 20 kB waits for the first 64 kB of packets, and then for as many bytes as its own."""
+        """The message of 20 kB waits for as many bytes as its own."""
         groups = [traffic("large", "20kB", hosts=["host-0"]), traffic("small", "1kB", hosts=["host-0"], options={"burst": 1000})]
         arrivals = self.arrivals({"platform": SLOW_STAR, "agents": [*groups, traffic("b", hosts=["host-1"])]})
-        self.assertAlmostEqual(0.064 + 2 * 0.020, arrivals[0], delta=0.005)
+        self.assertAlmostEqual(2 * 0.020, arrivals[0], delta=0.005)
 
     def test_a_transfer_obeys_tcp(self):
         owner = {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 1},
@@ -220,7 +220,7 @@ class Thresholds(SharedLinks):
         for before, after in zip(below[:2], above[:2]):
             self.assertAlmostEqual(1, after / before, delta=0.05)
 
-    def test_a_packet_and_a_message_in_pieces(self):
+    def test_a_packet_and_a_message_with_a_body(self):
         for platform in SLOW_STAR, {"star": {"bandwidth": "8Mbps", "hosts": 4}}, two_regions(4, "1Gbps", "8Mbps"):
             below, above = (self.mean_and_last(platform, 8, size) for size in (1412, 1413))
             self.assertEqual((1500, 1501), (below[2], above[2]))
@@ -244,23 +244,21 @@ class Priorities(SharedLinks):
         # TCP adds headers, and the other connection has begun with its first window.
         self.assert_times([2.07, 3.11, 1.05, 4.15], self.with_priority({"number": 3}, sender, network=TCP))
 
-    def test_a_message_waits_for_one_piece_of_its_pair(self):
+    def test_a_message_interrupts_an_earlier_one_of_its_pair(self):
         sender = traffic("a", hosts=["host-0"], workload={"requests": 2, "every": "500ms", "payload": "1MB"})
         self.assert_times([2, 1.5], self.with_priority({"number": 2}, sender))
 
-    def test_a_packet_waits_for_one_piece_and_has_its_priority_in_the_trace(self):
+    def test_a_packet_interrupts_a_body_and_has_its_priority_in_the_trace(self):
         self.write("log.csv", "time,bytes\n0s,4000000\n0.5s,1000\n")
         sender = traffic("a", hosts=["host-0"], workload={"replay": {"file": "log.csv", "payload": "bytes"}})
-        self.assert_times([4.002, 0.514], self.with_priority({"number": 2}, sender), delta=0.001)
+        self.assert_times([4.002, 0.502], self.with_priority({"number": 2}, sender), delta=0.001)
 
         events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
         self.assertEqual([None, 1], [event.get("priority") for event in events if event["event"] == "sent"])
 
     def test_priorities_hold_among_the_agents_of_a_host(self):
         groups = traffic("small", "1MB", hosts=["host-0"]), traffic("large", "2MB", hosts=["host-0"], options={"burst": 2})
-
-        # A piece of `small` has begun first, so it also ends one turn of `large` earlier.
-        self.assert_times([3.875, 5, 2.0625], self.with_priority({"number": 2}, *groups))
+        self.assert_times([4, 5, 2], self.with_priority({"number": 2}, *groups), delta=0.005)
 
     def test_a_rule_that_selects_nothing_is_reported(self):
         rules = [{"when": {"role": "vote"}, "priority": 1}]

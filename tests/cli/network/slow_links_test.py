@@ -12,7 +12,6 @@ import slow_links  # noqa: E402
 RECEIVER = "{ group: b, stack: [traffic] }"
 SLOW_STAR = "{ star: { bandwidth: 8Mbps } }"
 REGIONS = "{ regions: { names: [near, far], round_trips: [[2ms, 10ms], [10ms, 2ms]], core_bandwidth: 8Mbps } }"
-LAST_PIECE_S = 15 / 16  # The last piece of 1 MB begins after this time.
 NEAR = "hosts: [near]"
 FAR_RECEIVER = "{ group: b, hosts: [far], stack: [traffic] }"
 OWNER = "{ group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 50Mf, bytes: 2MB } }, workload: { requests: 1 } }"
@@ -62,9 +61,9 @@ class Times(SlowLinks):
     def test_a_limit_at_both_ends_counts_once(self):
         self.assert_longest(1, self.simulate(sender(), RECEIVER, faults=limit("8Mbps")))
 
-    def test_a_vote_waits_for_one_piece_of_a_block_at_a_limited_receiver(self):
+    def test_a_vote_interrupts_a_block_at_a_limited_receiver(self):
         result = self.simulate(sender(), sender("vote", "100B", start="100ms"), RECEIVER, faults=limit("8Mbps, agents: b"))
-        self.assertLess(result["metrics"]["latency_ns"]["min"], 64e6)
+        self.assertLess(result["metrics"]["latency_ns"]["min"], 1.2e6)
         self.assert_longest(1, result)
 
     def test_a_limit_begins_while_messages_are_queued(self):
@@ -100,7 +99,7 @@ class SampledLinks(unittest.TestCase):
     @sizes.in_both_sizes
     def test_bursts_on_unequal_and_limited_links_end_as_arithmetic_and_flows_say(self):
         """A message stands for a fluid only up to its own length, and flows yield to a slow receiver instead of queueing."""
-        for seed in sorted({*range(sizes.count(30, 200)), 43, 78}):  # In these two, the receiver's limit begins within a piece.
+        for seed in sorted({*range(sizes.count(30, 200)), 43, 78}):  # In these two, the receiver's limit begins within a message.
             case = slow_links.sample_case(seed)
             times = slow_links.measure(PROGRAM, case)
             with self.subTest(seed=seed, times=times):
@@ -202,7 +201,7 @@ class Figures(SlowLinks):
     def test_no_wait_counts_beyond_stop_at(self):
         # Messages that share a link end together, so none arrives and the checks have nothing to judge.
         for groups, waited_s, code in (((sender(burst=10), RECEIVER), 1 + 8 * 2.5, 0),
-                                       ((RECEIVER, sender(more="count: 10")), 10 * (2.5 - LAST_PIECE_S), CHECK_FAILED),
+                                       ((RECEIVER, sender(more="count: 10")), 10 * (2.5 - 1), CHECK_FAILED),
                                        ((sender(), "{ group: b, count: 10, stack: [traffic] }"), 10 * 2.5, CHECK_FAILED)):
             result = self.simulate(*groups, platform=SLOW_STAR, stop_at="2500ms", code=code)
             self.assert_near(waited_s * 1e9, self.host(result, "host-0")["waited_ns"])
@@ -210,7 +209,7 @@ class Figures(SlowLinks):
     def test_copies_wait_at_a_receiver_only_until_its_outage(self):
         result = self.simulate(RECEIVER, sender(more="count: 10"), platform=SLOW_STAR, outages="[{ host: host-0, at: 3500ms }]",
                                code=CHECK_FAILED)
-        self.assert_near(10 * (3.5 - LAST_PIECE_S) * 1e9, self.host(result, "host-0")["waited_ns"])
+        self.assert_near(10 * (3.5 - 1) * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_segments_after_the_last_delivery_take_nothing_from_the_share_of_a_fast_link(self):
         result = self.simulate(sender(burst=10, more=NEAR), FAR_RECEIVER, platform=REGIONS, network="{ transport: tcp }",
@@ -238,7 +237,7 @@ class Figures(SlowLinks):
 
     def test_a_hosts_wait_counts_every_copy_of_a_broadcast(self):
         result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
-        self.assert_near((4 * 3 - 6 / 16) * 1e9, self.host(result, "host-0")["waited_ns"])
+        self.assert_near(4 * 3 * 1e9, self.host(result, "host-0")["waited_ns"])
 
     def test_a_stall_is_attributed_to_the_link_that_a_limit_has_filled(self):
         for transport in "none", "tcp":

@@ -125,6 +125,7 @@ std::vector<Row> gossip_rows();
 std::vector<Row> movement_rows();
 std::vector<Row> model_rows();
 std::vector<Row> tcp_rows();
+std::vector<Row> large_message_rows();
 std::vector<Row> peer_rows();
 std::vector<Row> command_rows();
 std::vector<Row> wait_rows();

@@ -4,16 +4,11 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
-#include <tuple>
 
 #include "core/random.hpp"
-#include "simulator/engine/queues/outgoing_copies.hpp"
 #include "simulator/engine/queues/parcel_store.hpp"
 #include "simulator/engine/queues/slot_list.hpp"
 #include "simulator/engine/queues/slot_map.hpp"
-#include "simulator/engine/queues/turn_order.hpp"
-#include "simulator/engine/queues/unsent_bytes.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;
@@ -70,64 +65,14 @@ TEST_CASE("a slot map agrees with an ordered map, and its entries keep their slo
   }
 }
 
-TEST_CASE("turns come by priority, start and order, whether or not they are added in series") {
-  for (const std::uint64_t sizes : {1U, 2U, 1000U}) {
-    TurnOrder turns;
-    std::set<std::tuple<int, std::uint64_t, std::uint64_t>> expected;
-    std::uint64_t served = 0;
+TEST_CASE("a slot map removes the values that a function selects") {
+  SlotMap<1, std::uint64_t> map;
+  for (std::uint64_t key = 0; key < 100; key++) map.insert({key}, key);
+  map.erase({3});
+  map.erase_if([](std::uint64_t value) { return value % 3 != 0; });
 
-    for (std::uint64_t step = 0; step < 12'000; step++) {
-      if (adds_in_step(step)) {
-        const std::uint8_t priority = step % 50 == 0 ? 1 : 0;
-        const std::uint64_t start = served + 100 * (mix(2 * step) % sizes);
-        turns.push({start, step, 0, priority});
-        expected.emplace(-priority, start, step);
-      } else if (!expected.empty()) {
-        const TurnOrder::Turn turn = turns.pop();
-        REQUIRE(turn.order == std::get<2>(expected.extract(expected.begin()).value()));
-        served = turn.start;
-      }
-      REQUIRE(turns.empty() == expected.empty());
-    }
-  }
-}
-
-TEST_CASE("unsent bytes are counted for each receiver and for all") {
-  UnsentBytes unsent;
-  unsent.add(AgentId{1}, 100);
-  unsent.add(AgentId{2}, 30);
-  unsent.add(AgentId{1}, 5);
-  unsent.remove(AgentId{1}, 60);
-  CHECK(unsent.to(AgentId{1}) == 45);
-  CHECK(unsent.to(AgentId{3}) == 0);
-  CHECK(unsent.total() == 75);
-
-  unsent.remove(AgentId{1}, 45);
-  CHECK_FALSE(unsent.empty());
-  unsent.remove(AgentId{2}, 30);
-  CHECK(unsent.empty());
-}
-
-TEST_CASE("the outgoing copies of a broadcast advance and leave separately") {
-  OutgoingCopies copies;
-  const std::uint32_t first = copies.add(whole_message(1, 1, 3000)), second = copies.add(whole_message(1, 2, 3000));
-  const std::uint32_t longer = copies.add(whole_message(1, 3, 4000));
-  copies.advance(second, 1500, 12us);
-  CHECK(copies.parcel(first).offset == 0);
-  copies.remove(first);
-
-  const LinkParcel rest = copies.parcel(second);
-  CHECK(rest.to == AgentId{2});
-  CHECK(rest.bytes == 3000);
-  CHECK(rest.offset == 1500);
-  CHECK(rest.alone == 12us);
-  CHECK(copies.departed(second) == Time(5ms));
-  CHECK(copies.parcel(longer).bytes == 4000);
-
-  copies.remove(longer);
-  const std::uint32_t again = copies.add(whole_message(1, 4, 4000)), next = copies.add(whole_message(2, 4, 4000));
-  CHECK(copies.parcel(again).id.number == 1);
-  CHECK(copies.parcel(next).id.number == 2);
+  CHECK(map.size() == 33);
+  for (std::uint64_t key = 0; key < 100; key++) CHECK((map.find({key}) != nullptr) == (key % 3 == 0 && key != 3));
 }
 
 TEST_CASE("stored parcels can be taken in any order") {

@@ -158,10 +158,10 @@ TEST_CASE("transfers share links fairly and receiver and sender hear of the end"
         if (!std::holds_alternative<Start>(input) || view.self == AgentId{2}) return;
         out.transfer({.name = 1}, AgentId{2}, 1'000'000, parcel(12, index(view.self)));
       });
-  // Two transfers of 1 MB share the receiver's 1 MB/s: the last takes 2 s and the latency, the first one piece less.
+  // Two transfers of 1 MB share the receiver's 1 MB/s: the last takes 2 s and the latency, the first a packet less.
   const auto delivered = run.of(EventKind::delivered, 2);
   REQUIRE(delivered.size() == 2);
-  CHECK(std::chrono::abs(delivered[0].time - at(2s + 1ms - 62500us)) <= 1us);
+  CHECK(std::chrono::abs(delivered[0].time - at(2s + 1ms - 1500us)) <= 1us);
   CHECK(std::chrono::abs(delivered[1].time - at(2s + 1ms)) <= 1us);
   for (const std::uint32_t sender : {0u, 1u}) {
     const auto worked = run.of(EventKind::worked, sender);

@@ -47,10 +47,10 @@ TEST_CASE("a partition applies to the messages that leave during it") {
     CHECK(under("{ link: partition, until: 1s }", in_a_row) == 98);
     CHECK(under("{ link: loss, from: 1s, until: 200s }", in_a_row) == 2);  // decided at the first bit
 
-    // The copies of a broadcast take turns in pieces of 50 ms, so 20 of them begin in the first second.
+    // The copies of a broadcast share the link, so all of them begin at once.
     CHECK(under("{ link: partition, from: 1s, until: 200s }", broadcast_megabyte) == 0);
-    CHECK(under("{ link: partition, until: 1s }", broadcast_megabyte) == 80);
-    CHECK(under("{ link: loss, from: 1s, until: 200s }", broadcast_megabyte) == 20);
+    CHECK(under("{ link: partition, until: 1s }", broadcast_megabyte) == 0);
+    CHECK(under("{ link: loss, from: 1s, until: 200s }", broadcast_megabyte) == 100);
   }
 }
 
@@ -88,12 +88,12 @@ faults: [{ link: partition, from: 1s }]
 
 TEST_CASE("the event of a delayed message reports the delay that applied when it left") {
   const Recording run =
-      play(upload_scenario("executor: windowed\nfaults: [{ link: slow, by: 3ms, from: 75ms, until: 125ms }]"),
-           broadcast_megabyte);
-  for (std::uint32_t to = 1; to <= 4; to++) {
-    const Event event = run.of(EventKind::delivered, to).at(0);
-    const Duration delay = to == 3 ? 3ms : 0ms;  // the first piece of its copy leaves at 100 ms
-    CHECK(event.time == Time(75s + to * 50ms + 1ms + delay));
+      play(upload_scenario("executor: windowed\nfaults: [{ link: slow, by: 3ms, from: 1500ms, until: 1700ms }]"),
+           upload(3, 1'000'000));
+  for (std::uint32_t number = 0; number < 3; number++) {
+    const Event event = run.of(EventKind::delivered, 1).at(number);
+    const Duration delay = number == 2 ? 3ms : 0ms;  // its first bit leaves at 1.6 s
+    CHECK(event.time == Time((number + 1) * 800ms + 1ms + delay));
     CHECK(event.held_back == delay);
   }
 }
@@ -113,14 +113,14 @@ TEST_CASE("a message is lost if its receiver is down during the transfer") {
     CHECK(delivered_in(down("1s", "7s"), upload(1, 10'000'000)) == 0);
     CHECK(delivered_in(down("9s", "10s"), upload(1, 10'000'000)) == 1);
   }
-  // The first piece for agent 2 begins to arrive at 51 ms.
+  // The copy for agent 2 begins to arrive at 1 ms.
   for (const std::string executor : {"exact", "windowed"}) {
     const auto back_at = [&](std::string_view time) {
       return upload_scenario(
-          fmt::format("executor: {}\noutages: [{{ host: host-2, at: 1ms, until: {} }}]", executor, time));
+          fmt::format("executor: {}\noutages: [{{ host: host-2, at: 100us, until: {} }}]", executor, time));
     };
-    CHECK(delivered_in(back_at("51ms"), broadcast_megabyte) == 100);
-    CHECK(delivered_in(back_at("52ms"), broadcast_megabyte) == 99);
+    CHECK(delivered_in(back_at("1ms"), broadcast_megabyte) == 100);
+    CHECK(delivered_in(back_at("2ms"), broadcast_megabyte) == 99);
   }
 }
 

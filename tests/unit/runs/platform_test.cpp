@@ -492,7 +492,7 @@ TEST_CASE("messages both ways share a plain link") {
   }
 }
 
-TEST_CASE("small messages that come in while a large one goes out wait for one piece") {
+TEST_CASE("small messages that come in while a large one goes out wait for at most a packet") {
   const Recording run = play_on_platform(plain_links(3), 3, [](const View& view, const Input& input, Outbox& out) {
     if (view.self == AgentId{0} && std::holds_alternative<Start>(input)) {
       out.send(AgentId{1}, parcel(1'000'000));
@@ -509,7 +509,7 @@ TEST_CASE("small messages that come in while a large one goes out wait for one p
   for (std::size_t i = 0; i < small.size(); i++) {
     const Time unhindered((static_cast<int>(i) + 1) * 100ms + 2ms + 1ms);
     CHECK(small[i].time >= unhindered);
-    CHECK(small[i].time <= unhindered + 62500us);
+    CHECK(small[i].time <= unhindered + 1500us);
   }
   CHECK(run.of(EventKind::delivered, 1).at(1).time == Time(2502ms));
 }

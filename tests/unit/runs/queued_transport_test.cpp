@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -68,7 +69,12 @@ class QueueBench final : public QueueDriver, public SharedLinkOutput {
   void post_to_links(LinkParcel&& parcel) override { simulation().network.shared_links->accept(std::move(parcel)); }
   void post_to_links(const SenderStop& stop) override { simulation().network.shared_links->accept(stop); }
   void remind(const QueueEntry& entry) override { reminders_.push(entry); }
-  void launch(Agent&, const Departure&) override { launched++; }
+  void launch(Agent& from, const Departure& departure) override {
+    launched.emplace_back(departure.to.count(from.id), departure.bytes, from.uplink_free.time_since_epoch());
+    from.uplink_free += 1us * departure.bytes * departure.to.count(from.id);
+  }
+  void arrive_at(Time, Agent&, const Carried&) override {}
+  Time behind_postponed(AgentId, const Agent&) const override { return kStartOfRun; }
   void receive(Agent&, const Carried&, std::uint64_t, Feed, std::optional<DropReason>) override {}
   void hand_over(Agent&, const Carried&, std::optional<DropReason>) override {}
   void deliver(LinkParcel&& parcel) override { post(std::move(parcel)); }
@@ -85,7 +91,8 @@ class QueueBench final : public QueueDriver, public SharedLinkOutput {
  public:
   QueuedTransport transport;
   std::vector<LinkParcel> parcels;
-  int launched = 0;  ///< The messages that needed no parcel.
+  /// What has needed no parcel: its copies, the bytes of each, and when the first left.
+  std::vector<std::tuple<std::uint32_t, std::uint64_t, Duration>> launched;
 };
 
 Recipients only_actor(std::uint32_t number) {
@@ -94,32 +101,37 @@ Recipients only_actor(std::uint32_t number) {
 
 }  // namespace
 
-TEST_CASE("a QueuedTransport lets a packet pass, and sends larger messages in pieces that take turns") {
-  QueueBench bench(actors_on_star(3, 3));
+TEST_CASE("a QueuedTransport lets a packet pass, and sends a large broadcast as one head and one last packet") {
+  QueueBench bench(actors_on_star(5, 5));
   CHECK_FALSE(bench.send(0, only_actor(1), 1500));
-  CHECK(bench.send(0, only_actor(1), 3000));
-  CHECK(bench.send(0, only_actor(2), 1501));
-  CHECK(bench.transport.unsent_bytes(bench.actor(0), AgentId{2}) == 1501);
+  CHECK(bench.send(0, Recipients::range({AgentId{0}, 5}), 11'500));
+  CHECK(bench.transport.unsent_bytes(kStartOfRun, bench.actor(0), AgentId{2}) == 11'500);
+  bench.run_senders_until(Time(2ms));
+  CHECK(bench.transport.unsent_bytes(Time(5'500us), bench.actor(0), AgentId{2}) == 10'500);
   bench.run();
 
-  std::vector<std::pair<std::uint32_t, std::uint64_t>> pieces;
-  for (const LinkParcel& piece : bench.parcels) pieces.emplace_back(index(piece.to), piece.size);
-  CHECK(pieces == decltype(pieces){{1, 1500}, {2, 1}, {2, 1500}, {1, 1500}});
-  CHECK(bench.launched == 1);
-  CHECK(bench.transport.unsent_bytes(bench.actor(0), std::nullopt) == 0);
+  CHECK(bench.launched == decltype(bench.launched){{1, 1500, 0us}, {4, 0, 1'500us}, {4, 1500, 41'500us}});
+  CHECK(bench.parcels.empty());
+  CHECK(bench.transport.unsent_bytes(Time(1s), bench.actor(0), std::nullopt) == 0);
 }
 
-TEST_CASE("a QueuedTransport reports the rest of a message as lost when its sender crashes") {
+TEST_CASE("a QueuedTransport reports a message as lost when its sender crashes before its last packet") {
   QueueBench bench(actors_on_star(2, 2));
   bench.send(0, only_actor(1), 6000);
   bench.run_senders_until(Time(2ms));
   bench.transport.lose_unsent(Time(2ms), bench.actor(0), Time(2ms), {});
   bench.run();
 
-  REQUIRE(bench.parcels.size() == 3);
-  CHECK_FALSE(bench.parcels[1].lost.has_value());
-  CHECK(bench.parcels[2].lost == DropReason::host_off);
-  CHECK(bench.parcels[2].size == 3000);
+  CHECK(bench.launched.size() == 1);
+  REQUIRE(bench.parcels.size() == 1);
+  CHECK(bench.parcels[0].lost == DropReason::host_off);
+  CHECK(bench.actor(0).sending.busy == 2ms);
+}
+
+TEST_CASE("a packet of the highest priority reserves its link at once") {
+  QueueBench bench(actors_on_star(3, 3, "messages: [{ when: { fields: { label: 1 } }, priority: 2 }]\n"));
+  CHECK_FALSE(bench.send(0, Recipients::range({AgentId{0}, 3}), 100, 1));
+  CHECK(bench.send(0, Recipients::range({AgentId{0}, 3}), 100, 0));
 }
 
 TEST_CASE("MessagePriorities take the first rule that selects a message and has a priority") {

@@ -79,7 +79,7 @@ TEST_CASE("the backlog shrinks as the link sends, and is gone after a restart") 
   CHECK(backlogs == std::vector<Duration>{0ms, 300ms, 200ms, 0ms});
 }
 
-/// Agent 0 broadcasts 100 kB, which takes 100 ms for each copy. The copies take turns. Returns the kB that are queued
+/// Agent 0 broadcasts 100 kB, which takes 100 ms for each copy. They share the link. Returns the kB that are queued
 /// for agents 1 and 4, every 150 ms.
 std::string queued_kilobytes(const std::string& yaml, bool asks_at_start = true) {
   return in_child([&] {
@@ -98,14 +98,14 @@ std::string queued_kilobytes(const std::string& yaml, bool asks_at_start = true)
 
 TEST_CASE("an agent can ask what is still queued for one peer") {
   for (const std::string_view executor : {"executor: exact", "executor: windowed"}) {
-    CHECK(queued_kilobytes(buffer_scenario(executor)) == "0/0 56/62 18/25 0/0 ");
+    CHECK(queued_kilobytes(buffer_scenario(executor)) == "0/0 62/62 25/25 0/0 ");
     CHECK(queued_kilobytes(buffer_scenario(executor, ", transport: tcp, initial_window: 100")) ==
           "0/0 0/100 0/100 0/0 ");
   }
   CHECK(queued_kilobytes(buffer_scenario("faults: [{ link: partition, agents: \"g[4]\" }]\nstop_at: 1s",
                                          ", transport: tcp, initial_window: 100")) == "0/0 0/100 0/100 0/100 ");
   CHECK(queued_kilobytes(buffer_scenario("outages: [{ host: host-0, at: 250ms, until: 260ms }]")) ==
-        "0/0 56/62 0/0 0/0 ");
+        "0/0 62/62 0/0 0/0 ");
 }
 
 TEST_CASE("the flows that wait when an agent first asks count for every peer") {

@@ -223,8 +223,8 @@ Traffic draw_one_sender(double load) {
 
 }  // namespace
 
-// A pair's messages stay in order, so the link is shared among pairs, whereas SimGrid shares it among transfers. Turns
-// in pieces are no fluid: they move single messages, but hardly the mean, and never the end of a busy period.
+// A pair's messages stay in order, so the link is shared among pairs, whereas SimGrid shares it among transfers. Last
+// packets are no fluid: they move single messages, but hardly the mean, and never the end of a busy period.
 TEST_CASE("one sender's link is shared equally by pairs here and by transfers in SimGrid's actors") {
   constexpr double kLatency = 0.001;
   for (const double load : {0.1, 0.3, 0.6}) {

@@ -191,7 +191,7 @@ struct Agent {
   std::uint8_t executor_layer = 0;  ///< its depth; 0 without `execution`
   bool always_queues = false;  ///< True if shared queues, priorities or a crash can affect its messages.
   bool sends_through_queues = false;  ///< True if that holds, or if messages wait for its link.
-  bool receives_in_turns = false;     ///< True while pieces wait for its link.
+  bool receives_bodies = false;       ///< True while its link has bodies, or packets behind them.
   std::uint32_t outage = 0;       ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;

@@ -74,6 +74,7 @@ struct IncomingLink {
   };
 
   Time due = kNever;
+  Time busy_from{};  ///< When the link was last restarted.
   Fifo<Passing> passing;
   Bodies bodies;                     ///< Their slots are the items of the link's bodies.
   SlotMap<1, FairLink::Tag> tags;    ///< The key is the sender.

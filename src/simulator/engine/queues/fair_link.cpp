@@ -67,13 +67,13 @@ bool FairLink::is_contended(std::uint8_t priority) const {
 // Time.
 
 void FairLink::advance(Time now) {
-  while (clock_ < now && !has_due_packet() && !has_estimates()) {
+  while (clock_ < now && !idle() && !has_due_packet() && !has_estimates()) {
     const Duration to_turn = time_to_turn();
     const Duration step = std::min({to_turn, time_to_paced_end(), rate_changes_ - clock_, now - clock_});
-    if (bodies_left_ > 0) spend(step, step == to_turn);
+    spend(step, step == to_turn);
     clock_ += step;
     follow_rate();
-    if (bodies_left_ > 0) settle();
+    settle();
   }
 }
 
@@ -124,7 +124,9 @@ Duration FairLink::time_until(const Level& of, Tag tag) const {
   const Wide work = static_cast<Wide>(std::max<Tag>(tag - of.virtual_time, 0)) * std::max<std::uint64_t>(of.weight, 1)
                     << (kRateBits - kTagBits);
   const std::uint64_t rate = std::max<std::uint64_t>(spare(), 1);
-  const Wide ns = rate == kReference ? (work + kReference - 1) >> kRateBits : (work + rate - 1) / rate;
+  if (work == 0) return {};
+  const Wide ns =
+      std::max<Wide>(rate == kReference ? (work + kReference / 2) >> kRateBits : (work + rate / 2) / rate, 1);
   return Duration(static_cast<std::int64_t>(std::min<Wide>(ns, nanoseconds(kFarFuture))));
 }
 
@@ -258,8 +260,6 @@ FairLink::BodyId FairLink::begin(const NewBody& added) {
   Body& body = bodies_[id];
   body = {.rest = std::max<Tag>(Tag{work.count()} << kTagBits, 1),
           .until = added.until,
-          .fed_at = clock_,
-          .unfed = work,
           .weight = added.weight,
           .open = added.weight,
           .item = added.item,
@@ -280,20 +280,16 @@ FairLink::BodyId FairLink::begin(const NewBody& added) {
   return id;
 }
 
-void FairLink::revise(BodyId id, Time until) {
+void FairLink::revise(BodyId id, Time until, std::uint64_t bytes_left) {
   Body& body = bodies_[id];
   if (body.state == State::done || body.open < body.weight) return;
 
-  const Duration feeding = std::max(body.until - body.fed_at, Duration(1));
-  const Duration left = std::clamp(body.until - clock_, Duration::zero(), feeding);
-  body.unfed = Duration(static_cast<std::int64_t>(Tag{body.unfed.count()} * left.count() / feeding.count()));
-  body.fed_at = clock_;
   body.until = until;
   if (body.state == State::waiting) return;
 
   const bool was_paced = body.state == State::paced;
   suspend(id);
-  if (was_paced) make_up(body, body.rest - std::max<Tag>(Tag{body.unfed.count()} << kTagBits, 1));
+  if (was_paced) make_up(body, body.rest - std::max<Tag>(Tag{reference_.of(bytes_left).count()} << kTagBits, 1));
   place(id);
   note_change(id);
   settle();
@@ -378,13 +374,17 @@ void FairLink::share_fastest() {
   CONCLAVE_ASSERT(reserved_ <= capacity_);
 }
 
+FairLink::Tag FairLink::paced_rest(const Body& body) const {
+  const Tag lasts = std::max<Tag>(body.end + paused_.count() - nanoseconds(clock_), 0);
+  return std::clamp<Tag>(lasts * body.rate >> (kRateBits - kTagBits), 1, body.rest);
+}
+
 /// Takes a paced or sharing body out of service, and leaves its remaining work in `rest`.
 void FairLink::suspend(BodyId id) {
   Body& body = bodies_[id];
   body.version++;
   if (body.state == State::paced) {
-    const Tag lasts = std::max<Tag>(body.end + paused_.count() - nanoseconds(clock_), 0);
-    body.rest = std::clamp<Tag>(lasts * body.rate >> (kRateBits - kTagBits), 1, body.rest);
+    body.rest = paced_rest(body);
     reserved_ -= body.rate * body.weight;
     if (--paced_ > 0) return;
     paced_ends_.clear();
@@ -502,14 +502,16 @@ void FairLink::estimate(BodyId id, std::vector<Estimate>& estimates) {
   const bool has_stopped = body.priority < top_;
   const Time until = std::min(has_stopped ? clock_ + kLongestDuration : std::max(body.until, passed), kFarFuture);
 
+  Tag rest = 0;
   if (body.estimates > 0) {
-    const Tag rest = is_paced ? body.rest : body.end - level(body.priority).virtual_time;
+    rest = is_paced ? paced_rest(body) : body.end - level(body.priority).virtual_time;
     const Tag moved = std::chrono::abs(until - body.told).count(), lasts = (until - clock_).count();
     if (rest >> kTagBits <= reference_.of(kPacketBytes).count() || 100 * moved <= kRevisionPercent * lasts) return;
   }
 
   body.told = until;
-  estimates.push_back({id, body.item, until, body.estimates++, !has_stopped && !is_paced && passed > body.until});
+  estimates.push_back(
+      {id, body.item, until, bytes_of(rest), body.estimates++, !has_stopped && !is_paced && passed > body.until});
 }
 
 // Figures.
@@ -523,6 +525,10 @@ std::uint64_t FairLink::bytes_until(Tag tag, std::uint8_t priority, Time now) co
   Tag work = tag - of.virtual_time;
   if (priority == top_ && of.weight > 0 && now > clock_)
     work -= (Tag{(now - clock_).count()} * spare() >> (kRateBits - kTagBits)) / of.weight;
+  return bytes_of(work);
+}
+
+std::uint64_t FairLink::bytes_of(Tag work) const {
   if (work <= 0 || reference_ == SerialisationRate::instant()) return 0;
 
   const Duration takes(static_cast<std::int64_t>(std::min<Tag>(work >> kTagBits, kLongestDuration.count())));

@@ -43,8 +43,9 @@ class FairLink {
     BodyId body;
     std::uint32_t item;
     Time until;
-    std::uint32_t revision;  ///< It is 0 for a body that begins.
-    bool is_slowed;          ///< True if the body ends later here than at the link before.
+    std::uint64_t bytes_left;  ///< Only a revision has it: the bytes of the body that have not passed.
+    std::uint32_t revision;    ///< It is 0 for a body that begins.
+    bool is_slowed;            ///< True if the body ends later here than at the link before.
   };
 
   /// For how long bodies will keep the link busy between clock() and some time, and when that ends.
@@ -69,12 +70,12 @@ class FairLink {
   /// The later of a tag and the virtual clock.
   Tag present(Tag tag, std::uint8_t priority) const { return std::max(tag, level(priority).virtual_time); }
 
-  /// Serves bodies up to this time, or until the link has output.
+  /// Serves bodies up to this time, or until the link has output or is idle.
   void advance(Time now);
 
   BodyId begin(const NewBody& body);
-  /// The link before this one has changed its estimate.
-  void revise(BodyId id, Time until);
+  /// The link before this one has changed its estimate. So many bytes have not come yet.
+  void revise(BodyId id, Time until, std::uint64_t bytes_left);
   /// The last packets of so many copies have come. Returns the tag at which the body is through. After the last copy,
   /// `id` is void.
   Tag close(BodyId id, std::uint32_t copies);
@@ -132,9 +133,7 @@ class FairLink {
     Tag end = 0;            ///< Its tag while it waits or shares, and a time without `paused_` while it is paced.
     Tag unused_before = 0;  ///< The value of `unused_` when it was last paced.
     Time until{};
-    Time told{};       ///< The `until` of its latest estimate.
-    Time fed_at{};     ///< When `until` was last set.
-    Duration unfed{};  ///< The work that had not reached the link by then.
+    Time told{};  ///< The `until` of its latest estimate.
     std::uint64_t rate = 0;
     std::uint32_t weight = 0;
     std::uint32_t open = 0;  ///< The copies whose last packets have not come.
@@ -183,6 +182,7 @@ class FairLink {
   Level& level(std::uint8_t priority);
   std::uint64_t spare() const { return top_ > 0 ? capacity_ : capacity_ - reserved_; }
   Duration time_until(const Level& of, Tag tag) const;
+  std::uint64_t bytes_of(Tag work) const;
   Duration time_to_turn() const;
   Duration time_to_paced_end() const;
   void spend(Duration step, bool reaches_turn);
@@ -197,6 +197,7 @@ class FairLink {
   void place(BodyId id);
   void share(BodyId id);
   void share_fastest();
+  Tag paced_rest(const Body& body) const;
   void suspend(BodyId id);
   void make_up(Body& body, Tag most);
   void finish(BodyId id);

@@ -58,7 +58,8 @@ struct MessagePart : Record {
   Time began;  ///< When the first bit of the message left its sender's own link.
   /// The expected time from this part to the end of the body. For a last packet, it is its time on that link.
   Duration lasts;
-  Duration alone{};  ///< Only a last packet has it: the time that this link needs for the whole message.
+  std::uint64_t bytes_left = 0;  ///< Only a revision has it: the bytes of the body that are still to come.
+  Duration alone{};              ///< Only a last packet has it: the time that this link needs for the whole message.
 };
 
 }  // namespace conclave

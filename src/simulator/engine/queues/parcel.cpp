@@ -19,8 +19,9 @@ Duration LinkParcel::pass(Time start, Duration takes, Duration whole) {
   return std::clamp(mean_left() - before - longer, Duration::zero(), kLongestDuration) * count();
 }
 
-void LinkParcel::set_estimate(std::uint32_t rank, Duration lasts) {
+void LinkParcel::set_estimate(std::uint32_t rank, Duration lasts, std::uint64_t bytes_left) {
   const auto fresh = std::make_shared<MessagePart>(part->message, rank, part->began, lasts);
+  fresh->bytes_left = bytes_left;
   part = fresh.get();
   id.copy = rank;
   if (!is_batch()) {

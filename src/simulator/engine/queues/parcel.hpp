@@ -56,6 +56,7 @@ struct LinkParcel {
   enum class Stage : std::uint8_t {
     travelling,
     judged,   ///< The link rules have been applied at the receiver.
+    ordered,  ///< It is a part that has also waited for the postponed packets of its pair.
     through,  ///< It is a duplicate of a message that has passed the receiver's link.
   };
 
@@ -106,7 +107,7 @@ struct LinkParcel {
   /// for the whole message. Returns by how much the link delays the messages that this parcel completes, in all.
   Duration pass(Time start, Duration takes, Duration whole);
   /// Replaces a head by one with another estimate, or by a revision.
-  void set_estimate(std::uint32_t rank, Duration lasts);
+  void set_estimate(std::uint32_t rank, Duration lasts, std::uint64_t bytes_left);
   /// The copy of a batch for the receiver at this position.
   LinkParcel copy_of_batch(std::size_t receiver, const Colocation& colocation) const;
   /// Moves the first receivers of a batch into a batch of their own, and lets this one begin with its next copy.

@@ -257,7 +257,9 @@ void QueuedTransport::send_estimate(Agent& from, const FairLink::Estimate& estim
     from.held_until = std::max(from.held_until, std::min(estimate.until, outgoing.link.outlook(kFarFuture).ends));
 
   const std::uint32_t rank = MessagePart::rank_of_estimate(estimate.revision);
-  const RecordPtr part = std::make_shared<MessagePart>(message, rank, bundle.began, estimate.until - now_);
+  auto fresh = std::make_shared<MessagePart>(message, rank, bundle.began, estimate.until - now_);
+  fresh->bytes_left = estimate.bytes_left;
+  const RecordPtr part = std::move(fresh);
   from.uplink_free = now_;
   send_packets(from, {{from.id, rank, message.id.number, now_}, 0, bundle.to, part, {}, message.radio.get()}, &bundle);
 }

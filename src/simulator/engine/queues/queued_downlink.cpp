@@ -1,7 +1,7 @@
 // The receiver's own link while it has bodies. At other times packets pass it as network/downlink.hpp describes.
 //
 // A packet arrives with its last bit, so the link is advanced only to its first. The packet can then use the time in
-// which it was arriving.
+// which it was arriving. If another input has advanced the link further, Agent::downlink remembers when it was idle.
 
 #include <algorithm>
 #include <utility>
@@ -14,17 +14,27 @@ namespace conclave {
 /// Prepares the link for an input at this time. Call serve_downlink() after that input.
 IncomingLink& QueuedTransport::open_downlink(Agent& to, Time at) {
   IncomingLink& downlink = queues_of(to).incoming;
-  if (std::exchange(to.receives_in_turns, true)) {
-    downlink.link.advance(at);
-    return downlink;
+  FairLink& link = downlink.link;
+  if (std::exchange(to.receives_bodies, true)) {
+    link.advance(at);
+    if (!link.idle()) return downlink;
+    note_busy_period(to);
   }
 
   // Estimates show when a body begins, which matters only to an outage of the link.
   const bool can_fail = simulation_.topology.outages.downlinks.contains(to.host);
-  downlink.link.restart(std::max(at, to.downlink.free_at()),
-                        simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
+  downlink.busy_from = std::max(at, to.downlink.free_at());
+  link.restart(downlink.busy_from, simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
   downlink.tags.clear();
   return downlink;
+}
+
+/// Brings Agent::downlink up to the clock of the link.
+void QueuedTransport::note_busy_period(Agent& to) {
+  const IncomingLink& downlink = queues_of(to).incoming;
+  const Time from = std::max(downlink.busy_from, to.downlink.free_at());
+  if (downlink.link.clock() > from)
+    to.downlink.occupy(from, downlink.link.clock() - from, now_ - presence_max(simulation_.network, to));
 }
 
 /// `slot` is that of the IncomingBody.
@@ -54,7 +64,7 @@ void QueuedTransport::end_body(Agent& to, const PartArrival& last, IncomingBody&
   const Duration alone = simulation_.network.downlink_rate(simulation_.topology, to).crossing(message.bytes, begins);
   IncomingPacket packet{message.id, message.body,       bytes, now_, std::max(now_, begins + alone),
                         true,       message.is_transfer};
-  driver_.arrive_at(add_incoming(to, std::move(packet), after), to, {message.id, message.body});
+  driver_.arrive_at(add_incoming(to, std::move(packet), after, first_bit), to, {message.id, message.body});
 }
 
 /// Forgets a message that is lost or cancelled, and takes it off the link.
@@ -84,11 +94,11 @@ Time QueuedTransport::pass_beside_bodies(Time now, Agent& to, const Carried& mes
                                          Time first_bit) {
   now_ = now;
   open_downlink(to, first_bit);
-  return add_incoming(to, {message.id, message.body, bytes, now, now}, 0);
+  return add_incoming(to, {message.id, message.body, bytes, now, now}, 0, first_bit);
 }
 
 /// `after` is the tag at which the packet's body is through. Returns what pass_beside_bodies() does.
-Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after) {
+Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after, Time first_bit) {
   IncomingLink& downlink = queues_of(to).incoming;
   FairLink& link = downlink.link;
   if (!packet.is_transfer && link.is_contended(0)) {
@@ -99,7 +109,7 @@ Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink:
 
   Time through = kNever;
   if (link.may_pass(after, 0)) {
-    through = pass_own_link(to, std::move(packet), true);
+    through = pass_own_link(to, std::move(packet), first_bit);
   } else {
     link.add_packet(after, downlink.waiting.add(std::move(packet)), 0);
   }
@@ -107,12 +117,31 @@ Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink:
   return through;
 }
 
-/// Gives a packet the link's next time. Returns when it is through if the caller may deliver it, and otherwise kNever.
-Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, bool may_return) {
+/// Lets a packet that arrives now use the time in which the link was idle since its first bit. Returns how much that
+/// is.
+Duration QueuedTransport::take_idle_time(Agent& to, std::uint64_t bytes, Time first_bit) {
+  // Every link remembers at least this long.
+  const Duration usual = simulation_.topology.destinations[index(to.id)].down.of(bytes);
+  const Time from = std::max(first_bit, now_ - std::max(usual, links_.packet_presence_max()));
+  const IncomingLink& downlink = queues_of(to).incoming;
+  if (from >= downlink.busy_from) return {};
+
+  const LinkRate::Period period = simulation_.network.downlink_rate(simulation_.topology, to).at(from);
+  const Duration takes = period.rate.of(bytes);
+  if (period.until < downlink.link.clock() + takes) return {};
+
+  const Time until = std::min(now_, downlink.busy_from);
+  return to.downlink.take_idle_time(takes, from, until, from - presence_max(simulation_.network, to));
+}
+
+/// Gives a packet the link's next time. `first_bit` is empty if it has waited. Returns when it is through if the caller
+/// may deliver it, and otherwise kNever.
+Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit) {
   IncomingLink& downlink = queues_of(to).incoming;
   const Time begins = downlink.link.clock(), stop_at = simulation_.ending.stop_at();
   const Duration takes = simulation_.network.downlink_rate(simulation_.topology, to).crossing(packet.bytes, begins);
-  downlink.link.occupy_until(std::min(begins + takes, kFarFuture));
+  const Duration earlier = first_bit ? take_idle_time(to, packet.bytes, *first_bit) : Duration();
+  downlink.link.occupy_until(std::min(begins + takes - earlier, kFarFuture));
   const Time through = std::max(now_, downlink.link.clock());
 
   to.copies_accepted++;
@@ -135,7 +164,7 @@ Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, bool may
         {.id = packet.id, .body = packet.body, .to = to.id, .left = through, .stage = LinkParcel::Stage::through},
         whole.duplicates, whole.gap);
 
-  if (may_return && !lost && !packet.is_transfer && downlink.passing.empty()) return through;
+  if (first_bit && !lost && !packet.is_transfer && downlink.passing.empty()) return through;
   downlink.passing.push({through, packet.id, std::move(packet.body), lost, packet.is_transfer});
   return kNever;
 }
@@ -145,7 +174,7 @@ void QueuedTransport::serve_downlink(Agent& to) {
   IncomingLink& downlink = queues_of(to).incoming;
   FairLink& link = downlink.link;
   const auto pass = [&](std::uint32_t slot) {
-    pass_own_link(to, std::move(downlink.waiting[slot]), false);
+    pass_own_link(to, std::move(downlink.waiting[slot]), std::nullopt);
     downlink.waiting.remove(slot);
     return true;
   };
@@ -154,8 +183,8 @@ void QueuedTransport::serve_downlink(Agent& to) {
   });
 
   to.receiving.busy += link.take_busy_time();
-  to.downlink.restart(link.clock());
-  to.receives_in_turns = !link.idle() || !downlink.passing.empty();
+  note_busy_period(to);
+  to.receives_bodies = !link.idle() || !downlink.passing.empty();
 
   const Time due = std::min(link.next_due(), downlink.passing.empty() ? kNever : downlink.passing.front().through);
   if (due >= downlink.due) return;
@@ -174,14 +203,14 @@ void QueuedTransport::on_receiving(Agent& to) {
     driver_.hand_over(to, {packet.id, packet.body}, packet.lost);
   }
   now_ = now;
-  if (to.receives_in_turns) serve_downlink(to);
+  if (to.receives_bodies) serve_downlink(to);
 }
 
 /// The messages whose last packets are still to come are dropped when these arrive.
 void QueuedTransport::drop_incoming(Agent& to) {
   IncomingLink& downlink = queues_of(to).incoming;
   FairLink& link = downlink.link;
-  if (std::exchange(to.receives_in_turns, false)) link.advance(now_);
+  if (std::exchange(to.receives_bodies, false)) link.advance(now_);
   to.receiving.busy += link.take_busy_time();
   if (!link.idle()) to.downlink.restart(now_);
   downlink.due = kNever;

@@ -18,8 +18,8 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
   }
 
   if (!parcel.part) return on_packet(to, std::move(parcel));
-  on_part(to, {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
-               parcel.stage == LinkParcel::Stage::judged});
+  on_part(to,
+          {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost, parcel.stage});
 }
 
 void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
@@ -100,6 +100,7 @@ void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, 
 }
 
 void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
+  using Stage = LinkParcel::Stage;
   const MessagePart& part = arrival.part;
   const WholeMessage& message = part.message;
   if (message.is_transfer && links_.is_cancelled(message.id)) return;
@@ -115,15 +116,15 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
     return;
   }
 
-  if (judges_ && !message.is_transfer && !arrival.is_judged) {
+  if (judges_ && !message.is_transfer && arrival.stage == Stage::travelling) {
     if (part.is_head()) judge_head(to, arrival, *incoming);
     if (part.is_last_packet()) arrival.lost = judge_last_packet(to, arrival, *incoming);
     const bool is_over = part.is_last_packet() ? arrival.lost == DropReason::host_off : incoming->lost.has_value();
-    if (incoming->delay > Duration::zero() && !is_over) return hold_back(to, arrival, incoming->delay);
+    if (incoming->delay > Duration::zero() && !is_over) return hold_back(to, arrival, incoming->delay, Stage::judged);
   }
-  if (now_ < to.postponed_until && !arrival.lost)
+  if (now_ < to.postponed_until && arrival.stage != Stage::ordered && arrival.lost != DropReason::host_off)
     if (const Time earliest = driver_.behind_postponed(message.id.from, to); earliest > now_)
-      return hold_back(to, arrival, earliest - now_);
+      return hold_back(to, arrival, earliest - now_, Stage::ordered);
 
   if (part.is_head()) {
     if (!to.running) incoming->lost = DropReason::host_off;
@@ -134,7 +135,7 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
   const bool has_missed_bits = !to.running || incoming->outage != to.outage;
   if (!part.is_last_packet()) {
     if (has_missed_bits || incoming->body == FairLink::kNoBody) return;
-    open_downlink(to, now_).link.revise(incoming->body, std::min(now_ + part.lasts, kFarFuture));
+    open_downlink(to, now_).link.revise(incoming->body, std::min(now_ + part.lasts, kFarFuture), part.bytes_left);
     return serve_downlink(to);
   }
 
@@ -178,7 +179,7 @@ std::optional<DropReason> QueuedTransport::judge_last_packet(const Agent& to, co
 }
 
 /// Lets a part arrive again after a delay, when the link rules will leave it alone.
-void QueuedTransport::hold_back(const Agent& to, const PartArrival& arrival, Duration delay) {
+void QueuedTransport::hold_back(const Agent& to, const PartArrival& arrival, Duration delay, LinkParcel::Stage stage) {
   driver_.post({.id = arrival.part.message.id.with_copy(arrival.part.rank),
                 .body = arrival.record,
                 .part = &arrival.part,
@@ -187,7 +188,7 @@ void QueuedTransport::hold_back(const Agent& to, const PartArrival& arrival, Dur
                 .left = now_,
                 .alone = arrival.alone,
                 .position = delay,
-                .stage = LinkParcel::Stage::judged,
+                .stage = stage,
                 .lost = arrival.lost});
 }
 

@@ -77,7 +77,7 @@ class QueuedTransport {
   /// Takes a part that has come without a parcel. `feed` is the time from its first bit to its last, if it can trickle.
   void receive_part(Time now, Agent& to, const Carried& part, std::optional<Duration> feed);
   /// Takes a packet whose last bit arrives now. Returns when it is through, or kNever if this object will deliver it.
-  /// Requires Agent::receives_in_turns.
+  /// Requires Agent::receives_bodies.
   Time pass_beside_bodies(Time now, Agent& to, const Carried& message, std::uint64_t bytes, Time first_bit);
 
   /// A crash at `at`, which may lie ahead, loses the messages that the agent has sent so far and that have not left.
@@ -94,7 +94,7 @@ class QueuedTransport {
     Duration alone;  ///< As in LinkParcel.
     Time left;       ///< When its last bit left the last link before the receiver's, on the sender's clock.
     std::optional<DropReason> lost{};
-    bool is_judged = false;
+    LinkParcel::Stage stage = LinkParcel::Stage::travelling;
   };
 
   AgentQueues& queues_of(const Agent& agent);
@@ -144,15 +144,17 @@ class QueuedTransport {
   void on_part(Agent& to, PartArrival arrival);
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;
   std::optional<DropReason> judge_last_packet(const Agent& to, const PartArrival& last, const IncomingBody& incoming);
-  void hold_back(const Agent& to, const PartArrival& arrival, Duration delay);
+  void hold_back(const Agent& to, const PartArrival& arrival, Duration delay, LinkParcel::Stage stage);
 
   // queued_downlink.cpp
   IncomingLink& open_downlink(Agent& to, Time at);
+  void note_busy_period(Agent& to);
   void begin_body(Agent& to, const MessagePart& head, std::uint32_t slot);
   void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
   void withdraw_body(Agent& to, const CopyId& id);
-  Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after);
-  Time pass_own_link(Agent& to, IncomingPacket&& packet, bool may_return);
+  Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after, Time first_bit);
+  Duration take_idle_time(Agent& to, std::uint64_t bytes, Time first_bit);
+  Time pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit);
   void serve_downlink(Agent& to);
   void on_receiving(Agent& to);
   void drop_incoming(Agent& to);

@@ -114,7 +114,7 @@ void SharedLinks::revise_bodies(Link& link, const LinkParcel& revision) {
     if (!pair || pair->body == FairLink::kNoBody || pair->body == revised) continue;
     revised = pair->body;
     if (link.heads[revised].id.number == revision.id.number)
-      link.queue.revise(revised, std::min(now_ + revision.part->lasts, kFarFuture));
+      link.queue.revise(revised, std::min(now_ + revision.part->lasts, kFarFuture), revision.part->bytes_left);
   }
 }
 
@@ -216,10 +216,13 @@ void SharedLinks::pass_on(Link& link, const FairLink::Estimate& estimate) {
   // A head that stays as it is shares its broadcast with the other batches.
   const Duration lasts = estimate.until - now_;
   if (estimate.revision > 0 || std::chrono::abs(lasts - head.part->lasts) > lasts / kKeptErrorDivisor)
-    head.set_estimate(MessagePart::rank_of_estimate(estimate.revision), lasts);
+    head.set_estimate(MessagePart::rank_of_estimate(estimate.revision), lasts, estimate.bytes_left);
 
-  const Time real = now_ + head.latency_before - head.position;
-  if (estimate.revision == 0 && is_off(link, head, {real, real})) head.lost = DropReason::link_off;
+  if (estimate.revision == 0 && !simulation_.topology.outages.links.empty()) {
+    const Time began = head.head + head.latency_before;
+    link.beginnings[{head.id.from, head.id.number, head.to}] = began;
+    if (is_off(link, head, {began, began})) head.lost = DropReason::link_off;
+  }
   move_on(slot);
 }
 
@@ -262,8 +265,8 @@ void SharedLinks::carry(Link& link, std::uint32_t slot) {
     crossings_.add(simulation_, {link.id, parcel.bytes_on_links(), begins, begins + takes});
   }
 
-  const Time began = parcel.part ? std::min(parcel.part->began + parcel.latency_before, begins) : begins;
-  if (is_off(link, parcel, {began, begins + takes})) parcel.lost = DropReason::link_off;
+  const auto body = link.beginnings.extract({parcel.id.from, parcel.id.number, parcel.to});
+  if (is_off(link, parcel, {body ? body.mapped() : begins, begins + takes})) parcel.lost = DropReason::link_off;
   move_on(slot);
 }
 

@@ -203,9 +203,9 @@ void SharedLinks::pass_fat_pipe(std::uint32_t slot) {
   if (parcel.is_estimate()) {
     estimate_at_fat_pipe(parcel, pipe->second);
   } else {
-    const Time start = std::max(parcel.head, pipe->second.free_at);
+    const Time start = std::max(parcel.head, pipe->second);
     const Duration takes = crossing_of_fat_pipe(parcel, parcel.bytes_on_links(), start);
-    pipe->second.free_at = free_after(start, takes);
+    pipe->second = free_after(start, takes);
     if (parcel.is_transfer()) fat_pipes_.erase(pipe);
 
     const std::uint32_t host = topology.destinations[index(parcel.id.from)].host;
@@ -221,26 +221,19 @@ void SharedLinks::pass_fat_pipe(std::uint32_t slot) {
 }
 
 /// Books the time of a body. After a revision, the bytes that have not come yet still need their time.
-void SharedLinks::estimate_at_fat_pipe(LinkParcel& estimate, FatPipe& pipe) const {
-  const Time until = std::min(estimate.head + estimate.part->lasts, kFarFuture), came = estimate.head;
+void SharedLinks::estimate_at_fat_pipe(LinkParcel& estimate, Time& free_at) const {
   if (estimate.lost) return;
+  const Time until = std::min(estimate.head + estimate.part->lasts, kFarFuture);
+  const std::uint64_t bytes_left = estimate.part->bytes_left;
 
   if (estimate.part->is_head()) {
-    estimate.head = estimate.left = std::max(came, pipe.free_at);
-    pipe.unfed = estimate.bytes - kPacketBytes;
+    estimate.head = estimate.left = std::max(estimate.head, free_at);
     const Duration whole = crossing_of_fat_pipe(estimate, estimate.bytes, estimate.head);
-    const Duration last = crossing_of_fat_pipe(estimate, kPacketBytes, estimate.head + whole);
-    pipe.free_at = free_after(estimate.head, whole - last);
+    free_at = free_after(estimate.head, whole - crossing_of_fat_pipe(estimate, kPacketBytes, estimate.head + whole));
   } else {
-    __extension__ using Wide = __int128;
-    const Duration lasts = std::max(pipe.feeding.until - pipe.feeding.from, Duration(1));
-    const Duration left = std::clamp(pipe.feeding.until - came, Duration::zero(), lasts);
-    pipe.unfed = static_cast<std::uint64_t>(Wide{pipe.unfed} * left.count() / lasts.count());
-    pipe.free_at = std::max(pipe.free_at, free_after(came, crossing_of_fat_pipe(estimate, pipe.unfed, came)));
+    free_at = std::max(free_at, free_after(estimate.head, crossing_of_fat_pipe(estimate, bytes_left, estimate.head)));
   }
-
-  pipe.feeding = {came, until};
-  estimate.set_estimate(estimate.part->rank, std::max(until, pipe.free_at) - estimate.head);
+  estimate.set_estimate(estimate.part->rank, std::max(until, free_at) - estimate.head, bytes_left);
 }
 
 void SharedLinks::move_on(std::uint32_t slot) {

@@ -127,20 +127,16 @@ class SharedLinks {
     std::size_t pairs_kept = kPairsKeptMin;  ///< The tags that have been passed are removed at twice this size.
     std::vector<LinkParcel> heads{};         ///< The index is the body.
     std::set<std::pair<AgentId, std::uint64_t>> transfers{};
+    /// When the link began to carry each body, by its sender, number and receiver. Only outages of links need it.
+    std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Time> beginnings{};
 
     /// Requires an empty queue.
     void forget_pairs() {
       pairs.clear();
       clear_and_trim(heads);
       transfers.clear();
+      beginnings.clear();
     }
-  };
-  /// The queue of one channel of a pair at the fat pipes of its route.
-  struct FatPipe {
-    Time free_at{};
-    // The latest body has `unfed` bytes that reach the pipe evenly during `feeding`.
-    std::uint64_t unfed = 0;
-    TimeWindow feeding{};
   };
   /// The latest times at which parcels of a pair reach their receiver.
   struct PairTimes {
@@ -159,7 +155,7 @@ class SharedLinks {
   bool discard_if_stopped(std::uint32_t slot);
   Duration crossing_of_fat_pipe(const LinkParcel& parcel, std::uint64_t bytes, Time start) const;
   void pass_fat_pipe(std::uint32_t slot);
-  void estimate_at_fat_pipe(LinkParcel& estimate, FatPipe& pipe) const;
+  void estimate_at_fat_pipe(LinkParcel& estimate, Time& free_at) const;
   void move_on(std::uint32_t slot);
   void leave(LinkParcel&& parcel);
   bool may_stay_batch(const LinkParcel& batch) const;
@@ -208,8 +204,8 @@ class SharedLinks {
   Pool<LinkParcel> parcels_;
   std::deque<Link> links_;                  ///< The index is that of the trunk. The list grows on demand.
   std::vector<std::uint32_t> found_pairs_;  ///< The slots that find_pairs() has found.
-  /// The key is the sender, the receiver and the channel.
-  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, FatPipe> fat_pipes_;
+  /// When the fat pipes are free for each sender, receiver and channel.
+  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, Time> fat_pipes_;
   std::deque<Link> limits_;
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> limit_ids_;  ///< The key is a sender and one of its ways.
   std::map<Pair, PairTimes> latest_arrivals_;

@@ -374,7 +374,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     }
 
     const bool steady = !simulation_.topology.outages.any() && !simulation_.network.trickles &&
-                        !simulation_.network.link_faults.cuts() && !to.receives_in_turns && !one_by_one_;
+                        !simulation_.network.link_faults.cuts() && !to.receives_bodies && !one_by_one_;
     if (steady) landed_ = land_steadily(to, left, own);
     if (!steady || (landed_ < found_.size() && is_part(found_.slot(landed_)))) landed_ = land_each(to, left, own);
   }
