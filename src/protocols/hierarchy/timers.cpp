@@ -126,14 +126,15 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
   return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
 }
 
-/// The longest time that a heartbeat waits behind transfers. Each link lets it pass after one piece, but under TCP it
-/// waits for all that the connections have sent.
+/// The longest time that a heartbeat waits behind transfers. At a link it waits only for packets, such as the last
+/// ones of transfers that end together, and a part of one transfer allows for those. Under TCP it waits for all that
+/// the connections have sent.
 Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job) {
-  constexpr std::uint64_t kPiecesPerTransfer = 16, kPieceBytesMax = 64'000, kLinksPerRoute = 3;
+  constexpr std::uint64_t kTransferDivisor = 16, kAheadBytesMax = 64'000, kLinksPerRoute = 3;
   constexpr std::uint64_t kSendBufferBytes = 4 << 20;
   if (path.initial_window == 0) {
-    const std::uint64_t piece = std::min(job.transfer_bytes / kPiecesPerTransfer, kPieceBytesMax);
-    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(kLinksPerRoute * piece);
+    const std::uint64_t ahead = std::min(job.transfer_bytes / kTransferDivisor, kAheadBytesMax);
+    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(kLinksPerRoute * ahead);
   }
 
   const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);

@@ -109,7 +109,6 @@ KNOWN: dict[str, str] = {
        for name in ("disk", "clock_drift", "shared_processors")},
     "voting/with_shared_hosts": "The agents of a host take short turns, so a batch has few votes.",
     "delivery/with_disk": "Writes and syncs take time, but do not count as events.",
-    "gossip/with_payload": "A large message travels in pieces, which take time but do not count as events.",
     "auction/with_lots": "Each message has the bids for all tasks of its lot.",
     "hierarchy/with_overload": "The root simulates the open jobs to predict the makespan of each new one.",
 }

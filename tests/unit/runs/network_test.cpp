@@ -87,6 +87,43 @@ TEST_CASE("a large message loses what small ones take while it comes in and no m
   CHECK(small == std::vector<Duration>{3ms + 20us, 5ms + 20us, 7ms + 20us, 9ms + 20us});
 }
 
+namespace {
+
+/// Mean time that messages of 100 us wait for a receiver's link which is busy for this share of the time. Successive
+/// waits are correlated, so it takes about a million messages to bring the standard error to a quarter of a tolerance.
+Duration mean_wait(double load, const std::string& stop_at = "100s") {
+  constexpr std::uint32_t kSenders = 100;
+  const double every_ns = 100'000.0 * kSenders / load;
+  const auto draw = [every_ns](const View& view) {
+    const double share = (static_cast<double>(view.random.below(1u << 30)) + 1) / (1u << 30);
+    return Duration(static_cast<std::int64_t>(-std::log(share) * every_ns));
+  };
+  const std::string yaml =
+      "platform: { star: { hosts: 101, latency: 500us, bandwidth: 8Mbps } }\nnetwork: { header: 0B }\n"
+      "agents: [ { group: actor, count: 101, stack: [test_actor] } ]\nstop_at: " +
+      stop_at + "\n";
+  return play_unobserved(yaml,
+                         [&](const View& view, const Input& input, Outbox& out) {
+                           if (view.self == AgentId{0}) return;
+                           if (std::holds_alternative<TimerFired>(input)) out.send(AgentId{0}, parcel(100));
+                           out.set_timer({}, draw(view));
+                         })
+      .metrics.waited_to_come_in;
+}
+
+}  // namespace
+
+// Poisson arrivals of equal messages: rho / (2 (1 - rho)) times what one takes (Pollaczek-Khinchine).
+TEST_CASE("waiting at a receiver follows M/D/1 at a load of 0.5") {
+  CHECK(seconds(mean_wait(0.5)) == doctest::Approx(50e-6).scale(0).epsilon(0.05));
+}
+TEST_CASE("waiting at a receiver follows M/D/1 at a load of 0.8") {
+  CHECK(seconds(mean_wait(0.8)) == doctest::Approx(200e-6).scale(0).epsilon(0.05));
+}
+TEST_CASE("waiting at a receiver follows M/D/1 at a load of 0.9") {
+  CHECK(seconds(mean_wait(0.9)) == doctest::Approx(450e-6).scale(0).epsilon(0.1));
+}
+
 TEST_CASE("waiting at a receiver follows M/D/1 at a load of 0.95") {
   CHECK(seconds(mean_wait(0.95, "300s")) == doctest::Approx(950e-6).scale(0).epsilon(0.1));
 }

@@ -74,7 +74,7 @@ struct IncomingLink {
   };
 
   Time due = kNever;
-  Time busy_from{};  ///< When the link was last restarted.
+  Time busy_from{};  ///< The link has been busy from this time up to its clock.
   Fifo<Passing> passing;
   Bodies bodies;                     ///< Their slots are the items of the link's bodies.
   SlotMap<1, FairLink::Tag> tags;    ///< The key is the sender.

@@ -23,8 +23,9 @@ IncomingLink& QueuedTransport::open_downlink(Agent& to, Time at) {
 
   // Estimates show when a body begins, which matters only to an outage of the link.
   const bool can_fail = simulation_.topology.outages.downlinks.contains(to.host);
-  downlink.busy_from = std::max(at, to.downlink.free_at());
-  link.restart(downlink.busy_from, simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
+  const Time begins = std::max(at, to.downlink.free_at());
+  if (begins != link.clock()) downlink.busy_from = begins;
+  link.restart(begins, simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
   downlink.tags.clear();
   return downlink;
 }
@@ -120,11 +121,12 @@ Time QueuedTransport::add_incoming(Agent& to, IncomingPacket&& packet, FairLink:
 /// Lets a packet that arrives now use the time in which the link was idle since its first bit. Returns how much that
 /// is.
 Duration QueuedTransport::take_idle_time(Agent& to, std::uint64_t bytes, Time first_bit) {
+  const IncomingLink& downlink = queues_of(to).incoming;
+  if (first_bit >= downlink.busy_from) return {};
+
   // Every link remembers at least this long.
   const Duration usual = simulation_.topology.destinations[index(to.id)].down.of(bytes);
   const Time from = std::max(first_bit, now_ - std::max(usual, links_.packet_presence_max()));
-  const IncomingLink& downlink = queues_of(to).incoming;
-  if (from >= downlink.busy_from) return {};
 
   const LinkRate::Period period = simulation_.network.downlink_rate(simulation_.topology, to).at(from);
   const Duration takes = period.rate.of(bytes);
@@ -230,6 +232,7 @@ void QueuedTransport::drop_incoming(Agent& to) {
     driver_.hand_over(to, {packet.id, packet.body}, DropReason::host_off);
   }
   downlink.waiting.clear();
+  downlink.busy_from = {};
   link = {};
 }
 

@@ -82,10 +82,8 @@ void QueuedTransport::cancel_transfer(Time now, const CopyId& id, Agent& to) {
   withdraw_body(to, id);
 }
 
-AgentQueues& QueuedTransport::queues_of(const Agent& agent) {
-  std::shared_ptr<AgentQueues>& queues = simulation_.network.agent_queues[index(agent.id)];
-  if (!queues) queues = std::make_shared<AgentQueues>();
-  return *queues;
+void QueuedTransport::make_queues(std::shared_ptr<AgentQueues>& queues) {
+  queues = std::make_shared<AgentQueues>();
 }
 
 }  // namespace conclave

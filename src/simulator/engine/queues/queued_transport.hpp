@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
@@ -97,7 +98,13 @@ class QueuedTransport {
     LinkParcel::Stage stage = LinkParcel::Stage::travelling;
   };
 
-  AgentQueues& queues_of(const Agent& agent);
+  AgentQueues& queues_of(const Agent& agent) {
+    std::shared_ptr<AgentQueues>& queues = simulation_.network.agent_queues[index(agent.id)];
+    if (!queues) [[unlikely]]
+      make_queues(queues);
+    return *queues;
+  }
+  static void make_queues(std::shared_ptr<AgentQueues>& queues);
   bool is_local(const Agent& from, AgentId to) const {
     return simulation_.topology.destinations[index(to)].host == from.host;
   }

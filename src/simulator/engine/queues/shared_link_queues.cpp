@@ -374,7 +374,12 @@ void SharedLinks::sweep(Link& link) {
   catch_up(link);
   const auto forget = [&](const LinkParcel& parcel) {
     if (!is_stopped(parcel)) return false;
-    for (const AgentId to : receivers_of(parcel)) link.pairs.erase(pair_key(parcel, to));
+    for (const AgentId to : receivers_of(parcel)) {
+      // The sender may have restarted, and begun a new body.
+      const PairState* pair = link.pairs.find(pair_key(parcel, to));
+      if (pair && (pair->body == FairLink::kNoBody || is_stopped(link.heads[pair->body])))
+        link.pairs.erase(pair_key(parcel, to));
+    }
     link.transfers.erase({parcel.id.from, parcel.id.number});
     return true;
   };
