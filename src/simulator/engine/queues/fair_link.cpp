@@ -305,7 +305,10 @@ FairLink::Tag FairLink::close(BodyId id, std::uint32_t copies) {
   } else if (body.state == State::paced) {
     suspend(id);
     make_up(body, body.rest);
-    if (body.rest > 0) {
+
+    // Less than half a nanosecond is an error of rounding. A body must not end before its first estimate, however.
+    const bool is_announced = !gives_estimates_ || body.estimates > 0;
+    if (2 * body.rest * body.weight >= Tag{1} << kTagBits || !is_announced) {
       share(id);
       share_fastest();
     } else {

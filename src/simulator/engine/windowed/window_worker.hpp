@@ -941,7 +941,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
       if (copy == 0) wire.note_if_cut_off(to, way);
     }
     const auto arrival = [&](std::uint32_t slot) __attribute__((always_inline)) {
-      QueueEntry entry = departure.id.with_copy(departure.id.copy + copy).entry(Occurrence::arrival, way.tail, to, slot);
+      const CopyId id = departure.id.with_copy(departure.id.copy + copy);  // a part has its rank there
+      QueueEntry entry = id.entry(Occurrence::arrival, way.tail, to, slot);
       entry.local = simulation_.topology.destinations[index(to)].host == from.host;
       entry.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
       return entry;
