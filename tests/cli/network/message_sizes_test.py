@@ -179,6 +179,13 @@ class Shares(MessageSizes):
 
 
 class Order(MessageSizes):
+    def test_a_large_message_stays_behind_a_packet_at_a_slower_receiver(self) -> None:
+        self.write("sizes.csv", "time,bytes\n0s,200\n0s,1600\n")
+        source = {"group": "source", "stack": ["traffic"], "traffic": {"to": "sink"},
+                  "workload": {"replay": {"file": "sizes.csv", "payload": "bytes"}}}
+        sink = {"group": "sink", "stack": ["traffic"], "access_link": {"download": "50Mbps"}}
+        self.assertEqual([0, 1], [copy.number for copy in self.deliveries({"agents": [source, sink]})])
+
     @sizes.in_both_sizes
     def test_a_pair_stays_in_order_with_sizes_around_a_packet_on_uneven_links(self) -> None:
         for seed in range(sizes.count(12, 120)):
