@@ -79,13 +79,12 @@ TEST_CASE("a large message loses what small ones take while it comes in and no m
   for (const Event& event : run.of(EventKind::delivered, 0))
     (event.peer == AgentId{1} ? large : small).push_back(event.time - kStartOfRun);
   REQUIRE(large.size() == 1);
-  CHECK(large[0].count() == Duration(1ms + 9ms + 3 * 20us).count());  // that of 8 ms waits for its last piece
+  CHECK(large[0].count() == Duration(1ms + 9ms + 4 * 20us).count());
 
-  // Each small one waits for the end of the piece of 1,500 B that is coming in. The first piece begins at 1 ms.
+  // No small one waits.
   CHECK(small.size() >= 4);
   small.resize(4);
-  CHECK(small == std::vector<Duration>{1ms + 2 * 1500us + 20us, 1ms + 3 * 1500us + 40us, 1ms + 4 * 1500us + 60us,
-                                       1ms + 6 * 1500us + 80us});
+  CHECK(small == std::vector<Duration>{3ms + 20us, 5ms + 20us, 7ms + 20us, 9ms + 20us});
 }
 
 namespace {
@@ -240,8 +239,8 @@ TEST_CASE("flow LV08 is what SimGrid makes of it: latency x 13.01 bandwidth x 0.
   CHECK(std::chrono::abs(arrivals(run, 1)[0] - 954'842us) <= 10us);
 }
 
-TEST_CASE("the copies of a large broadcast take turns and end together") {
+TEST_CASE("the copies of a large broadcast share the link and end a packet apart") {
   const Recording run = play(pair("{ header: 0B }", 3), broadcasting({160'000}));
-  CHECK(arrivals(run, 1) == std::vector<Duration>{1ms + 310ms});
+  CHECK(arrivals(run, 1) == std::vector<Duration>{1ms + 320ms - 1500us});
   CHECK(arrivals(run, 2) == std::vector<Duration>{1ms + 320ms});
 }
