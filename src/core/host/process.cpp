@@ -161,7 +161,7 @@ void Process::begin(Entry& stop, const View& view, Outbox& out) {
 }
 
 void Process::end(Entry& stop, Outbox& out) {
-  stop.has_begun = stop.holds = stop.begins_unseen = false;
+  stop.has_begun = stop.holds = stop.begins_unseen = stop.is_prepared = false;
   stop.period = stop.plan.next_period ? period_from(stop.plan.next_period(), stop.period.until + Duration(1))
                                       : TimeWindow{kNever, kNever};
   update();
@@ -172,7 +172,7 @@ void Process::end(Entry& stop, Outbox& out) {
 bool Process::changes_downtime(const Entry& stop) const {
   if (state() != State::down) return true;
   const StopPlan& plan = stop.plan;
-  if (plan.loses_unsent && !host_off_until_ && !(crash_ && crash_->lost_unsent)) return true;
+  if (stop.loses_all_unsent() && !host_off_until_ && !(crash_ && crash_->lost_unsent)) return true;
 
   const Time until = std::max(down_until_.value_or(kStartOfRun), host_off_until_.value_or(kStartOfRun));
   if (until == kNever) return false;
@@ -183,7 +183,7 @@ bool Process::changes_downtime(const Entry& stop) const {
 void Process::bring_down(const Entry& stop, Outbox& out) {
   using Kind = StopPlan::Kind;
   const StopPlan& plan = stop.plan;
-  if (plan.loses_unsent) control_process(WorkControl::Action::lose_unsent, stop.source, out);
+  if (stop.loses_all_unsent()) control_process(WorkControl::Action::lose_unsent, stop.source, out);
 
   // Observers must learn of a permanent crash, even if the process is down already.
   const bool crashes = !crash_ || (stop.period.until == kNever && crash_->until != kNever);
@@ -198,7 +198,7 @@ void Process::bring_down(const Entry& stop, Outbox& out) {
     crash_->until = stop.period.until;
   }
   crash_->lost_power = crash_->lost_power || plan.kind == Kind::power_failure;
-  crash_->lost_unsent = crash_->lost_unsent || plan.loses_unsent;
+  crash_->lost_unsent = crash_->lost_unsent || stop.loses_all_unsent();
 
   must_boot_ = true;
   if (loss_of(plan.state) > loss_of(restart_state_)) restart_state_ = plan.state;
@@ -293,6 +293,15 @@ void Process::finish_step(Time begun, Time done, Outbox& effects) {
   }
   if (cut) cut_off(effects, *cut);
   update();
+}
+
+void Process::prepare_stops(const View& view, Time done, Outbox& out) {
+  for (Entry& stop : stops_) {
+    if (!stop.plan.spares_last_step || stop.has_begun || stop.period.from > done) continue;
+    if (stop.gate && stop.gate->bypasses(view)) continue;
+    stop.is_prepared = true;
+    if (stop.plan.loses_unsent) control_process(WorkControl::Action::lose_unsent, stop.source, out);
+  }
 }
 
 void Process::abandon_step(Time begun, Time now, Outbox& effects) {

@@ -9,6 +9,7 @@
 //     its memory. Its other events are recorded at the time of the stop.
 //   - A stop with `when` or `after` begins no earlier than the end of the step that triggers it. It sees the messages
 //     that the agent's other behaviours have let through, and counts them across restarts.
+//   - A stop that spares its step loses the earlier messages before that step sends its own.
 //   - A trace has one `crashed` and one `recovered` for each downtime. A stop that finds the process down reports
 //     `kept down` if it lengthens the downtime or loses more, or `crashed` if it is permanent.
 //   - A process that restarts during a pause takes its first step afterwards.
@@ -103,6 +104,9 @@ class Process {
   /// Shows the triggers the effects of a step that ends at `done`. Removes those that a crash before a message cuts
   /// off. Afterwards an alarm may be due at `done`.
   void finish_step(Time begun, Time done, Outbox& effects);
+  /// Prepares the stops that spare the step which ends at `done`. Call it after finish_step(), and execute `out` before
+  /// the effects of that step.
+  void prepare_stops(const View& view, Time done, Outbox& out);
   /// Undoes the writes of the step in progress, if there is one, because the memory that goes with them is lost.
   void retract_writes();
   /// Removes all effects of a step but its events, which describe state that a restart may keep. The events of
@@ -122,6 +126,8 @@ class Process {
   bool may_lose_unsent() const {
     return std::ranges::any_of(stops_, [](const Entry& stop) { return stop.plan.loses_unsent; });
   }
+  /// True from prepare_stops() until the end of a stop that spares the last step.
+  bool spares_last_step() const { return std::ranges::any_of(stops_, &Entry::is_prepared); }
   /// False if no stop can begin up to this time.
   bool may_stop_by(Time time) const { return has_triggers_ || next_alarm_ <= time; }
   bool has_pause() const { return paused_until_.has_value(); }
@@ -157,10 +163,12 @@ class Process {
     bool holds = false;          ///< it has begun, and its gate has let it apply
     bool begins_unseen = false;  ///< its beginning is part of a step or of the start, so it has no timer event
     bool file_changed = false;   ///< the step in progress has made the change of its `after_write`
+    bool is_prepared = false;    ///< it spares the last step, and has lost the earlier messages if it loses any
     std::uint64_t messages_met = 0;
 
     Time due() const { return has_begun ? period.until : period.from; }
     bool pauses() const { return plan.kind == StopPlan::Kind::pause; }
+    bool loses_all_unsent() const { return plan.loses_unsent && !is_prepared; }
   };
 
   Alarm alarm_of(const Entry& stop, bool ends) const;

@@ -32,7 +32,8 @@ class Crash final : public Stop {
   };
   Crash(const Options& options, const Deployment&)
       : Stop({.name = "crash",
-              .loses_unsent = loses_queue(options.queued, follows_step(options.after)),
+              .loses_unsent = loses_queue(options.queued, false),
+              .spares_last_step = spares_step(options.queued, follows_step(options.after)),
               .period = {options.at ? Time(*options.at) : kNever, kNever},
               .when = options.when,
               .after = options.after}) {}

@@ -21,7 +21,7 @@ struct Choices<QueuedMessages> {
 
 inline constexpr std::string_view kQueuedMeaning =
     "what happens to messages that have not left the agent's link when it crashes; if not given, they are `lost`, "
-    "unless it crashes right after a given step, whose messages would then never leave";
+    "except those of a given step right after which it crashes; under TCP, `sent` covers only the send buffers";
 
 /// True if the crash comes at the very end of the step that `after` selects.
 inline bool follows_step(const std::optional<AfterStep>& after) {
@@ -30,6 +30,11 @@ inline bool follows_step(const std::optional<AfterStep>& after) {
 
 inline bool loses_queue(std::optional<QueuedMessages> choice, bool is_sent_by_default) {
   return choice ? *choice == QueuedMessages::lost : !is_sent_by_default;
+}
+
+/// A crash right after a step would otherwise lose the very messages that the user has selected.
+inline bool spares_step(std::optional<QueuedMessages> choice, bool is_after_step) {
+  return is_after_step && choice != QueuedMessages::lost;
 }
 
 }  // namespace conclave

@@ -147,6 +147,7 @@ class Mechanics {
   void start_process(Agent& agent);
   void step_of_process(Agent& agent, const Input& input, const Carried* carried_message);
   void continue_step(Agent& agent, Time begun, Duration left);
+  void prepare_stops(Agent& agent, Time done);
   void abandon_step(Agent& agent);
   void on_alarm(Agent& agent);
   void ring_alarms(Agent& agent);
@@ -813,10 +814,8 @@ template <class Derived>
 [[gnu::noinline]] void Mechanics<Derived>::control(Agent& agent, Time at, const RecordPtr& record) {
   const WorkControl& wanted = *record->as<WorkControl>();
   if (wanted.action == WorkControl::Action::lose_unsent) lose_unsent(agent, at, wanted.source.value_or(FaultSources()));
-  if (wanted.action == WorkControl::Action::end_process) {
-    const Duration queued = std::max(agent.sent_until() - at, tcp_ ? tcp_->send_backlog(agent) : Duration());
-    agent.queued_at_crash = std::max(agent.queued_at_crash, queued);
-  }
+  if (tcp_ && wanted.action == WorkControl::Action::end_process && wanted.key.layer == kWholeProcess)
+    tcp_->lose_unbuffered(now_, agent, wanted.source.value_or(FaultSources()));
   derived().control_work(agent, at, record);
 }
 

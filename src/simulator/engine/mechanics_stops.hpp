@@ -83,6 +83,7 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
 
   const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
+  if (process.next_alarm() <= done && done <= simulation_.ending.stop_at()) prepare_stops(agent, done);
   if (has_effects && simulation_.meters.step_recorder)
     simulation_.meters.step_recorder->note_process_effects(agent, done, out_);
   if (has_effects) execute(agent, done);
@@ -91,6 +92,15 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   } else {
     schedule_alarm(agent);
   }
+}
+
+/// Requires a step that has not sent its messages yet, and at whose end an alarm is due.
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::prepare_stops(Agent& agent, Time done) {
+  Outbox controls;
+  agent.process->prepare_stops(view_of(agent), done, controls);
+  agent.process->first_spared = agent.messages;
+  for (const Effect& effect : controls.effects()) control(agent, done, std::get<Emit>(effect).event);
 }
 
 template <class Derived>

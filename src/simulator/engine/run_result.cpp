@@ -48,18 +48,6 @@ std::map<std::string, LimitedTimes> limited_times_of_hosts(const Simulation& sim
   return longest;
 }
 
-std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
-  constexpr Duration kLongQueue = std::chrono::seconds(1);
-  const auto worst = std::ranges::max_element(simulation.agents, {}, &Agent::queued_at_crash);
-  if (worst == simulation.agents.end() || worst->queued_at_crash < kLongQueue) return std::nullopt;
-  const std::string name = simulation.scenario.roster.name(worst->id);
-  return Advisory("sent_after_crash",
-                  fmt::format("{} crashed with {} of queued messages, and its link continued to send them; "
-                              "the crash's option `queued: lost` drops them",
-                              name, rounded(worst->queued_at_crash)),
-                  {{"agents", std::vector{name}}, {"queued_ns", worst->queued_at_crash}});
-}
-
 /// Requires the result's end and last event.
 void apply_end_rule(const Ending& ending, const RunOptions& options, RunResult& result) {
   result.settled = ending.settled();
@@ -137,7 +125,6 @@ void record_fault_effects(const Simulation& simulation, const Placement& placeme
 void add_network_advisories(const Simulation& simulation, RunResult& result) {
   if (auto note = simulation.meters.slow_start.text()) result.advisories.notes.push_back(std::move(*note));
   if (auto note = long_queue_note(simulation)) result.advisories.notes.push_back(std::move(*note));
-  if (auto note = crashed_sender_note(simulation)) result.advisories.notes.push_back(std::move(*note));
 }
 
 /// Records the metrics, with the utilisations of hosts and links.

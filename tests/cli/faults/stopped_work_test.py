@@ -161,15 +161,14 @@ class StoppedWorkTest(PythonTest):
     def test_queued_messages_are_a_choice(self):
         load = {"requests": 100, "every": "1ms", "payload": "1MB"}
         groups = [group("a", "traffic", traffic={"to": "b"}, workload=load), group("b", "traffic")]
-        for network, left in (({}, 5), ({"transport": "tcp"}, 5), ({"transport": "tcp", "queue": "fair"}, 5),
-                              ({"model": "flow"}, 0)):
-            for option, arrived in (({"queued": "sent"}, 100), ({}, left)):
+        for network, left, buffered in (({}, 5, 100), ({"transport": "tcp"}, 5, 9), ({"transport": "tcp", "queue": "fair"}, 5, 9),
+                                        ({"model": "flow"}, 0, 100)):
+            for option, arrived in (({"queued": "sent"}, buffered), ({}, left)):
                 with self.subTest(network=network, option=option):
                     self.prepare(groups, [{**crash("a", "5500ms"), **option}], network=network, python=[])
                     report = self.simulate(code=OK if arrived else CHECK_FAILED)
                     metrics = report["metrics"]
                     self.assertEqual((arrived, 100 - arrived), (metrics["messages_delivered"], metrics["messages_dropped"]))
-                    self.assertEqual(bool(option), any("`queued: lost`" in note for note in report["notes"]))
 
     def test_a_restarted_bidder_is_as_fast_as_the_others(self):
         buyer = group("buyer", "auctioneer", 4, auctioneer={"bidders": "a", "tasks": [{"operations": "100Gf", "due": "1h"}]})

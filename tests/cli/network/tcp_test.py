@@ -357,6 +357,46 @@ class Faults(TcpTest):
         self.assertRegex(" ".join(result["causes"]), r"1 message was still in the send buffer of a TCP connection.*timeout")
 
 
+class EndedSender(TcpTest):
+    """A sender with a link of 10 Mbit/s writes 100 messages of 1 MB within 100 ms."""
+
+    def delivered(self, stop, network=None, sinks=1):
+        """The numbers of the delivered messages, on which both executors must agree."""
+        self.scenario(star(1 + sinks, 4, 10), [source(1_000_000, 100, "1ms", pattern="all"), sink(count=sinks)], network,
+                      faults=[{"agents": "source", **stop}], stop_at="200s")
+        exact = self.run_json("s.yaml", "--set", "executor=exact", "--trace", "--out", "run")
+        windowed = self.run_json("s.yaml", "--set", "executor=windowed", "--threads", 2, "--no-trace")
+        self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+        metrics = exact["metrics"]
+        self.assertEqual(metrics["messages_sent"], metrics["messages_delivered"] + metrics["messages_dropped"])
+        self.events = list(map(json.loads, (self.folder / "run/trace.jsonl").read_text().splitlines()[1:]))
+        return sorted(event["message"] for event in self.events if event["event"] == "delivered")
+
+    def test_only_the_send_buffer_outlives_a_killed_process(self):
+        # By then 1.2 MB are acknowledged, and the buffer holds another 4.2 MB.
+        kill = {"behaviour": "process_kill", "at": "1s", "lasts": "500s"}
+        self.assertEqual([0, 1, 2, 3, 4], self.delivered(kill))
+        drops = [(event["reason"], event["faults"]) for event in self.events if event["event"] == "dropped"]
+        self.assertEqual([("host_off", [0])] * 95, drops)
+        self.assertEqual(list(range(11)), self.delivered(kill, {"send_buffer": "10MB"}))
+        self.assertEqual([0, 0, 1, 1, 2, 2, 3, 3], self.delivered(kill, {"queue": "fair"}, sinks=2))
+
+    def test_a_crash_after_a_step_sends_only_the_messages_of_that_step(self):
+        crash = {"behaviour": "crash", "after": {"kinds": ["traffic_item"], "when": {"nth": 50}}}
+        for network in {}, {"queue": "fair"}, {"transport": "none"}:
+            with self.subTest(network=network):
+                self.assertEqual([49], self.delivered(crash, network))
+                self.assertEqual([], self.delivered({**crash, "queued": "lost"}, network))
+        self.assertEqual([0, 1, 2, 3, 49], self.delivered({**crash, "queued": "sent"}))
+        self.assertEqual([0, 1, 2, 3, 49], self.delivered({**crash, "behaviour": "process_kill", "lasts": "500s"}))
+
+    def test_a_crash_after_a_step_leaves_an_idle_connection_its_window(self):
+        crash = {"behaviour": "crash", "agents": "source", "after": {"kinds": ["traffic_item"], "when": {"nth": 3}}}
+        plain, crashed = (self.metrics(star(2, 200, 1000), [source(1_000_000, requests=3, every="10s"), sink()],
+                                       {"idle_restart": False}, faults=faults) for faults in ([], [crash]))
+        self.assertEqual(plain["latency_ns"], crashed["latency_ns"])
+
+
 def random_scenario(seed):
     """Streams of mixed sizes among few agents, on any kind of platform, with any faults."""
     generator = random.Random(seed)

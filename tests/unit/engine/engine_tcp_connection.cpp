@@ -245,6 +245,40 @@ TEST_CASE("tcp: a receiver that keeps up limits nothing below its largest window
   CHECK(tight.rounds().at(7) == 200);
 }
 
+TEST_CASE("tcp: a process that ends leaves the whole messages in its send buffer, and those that it is to spare") {
+  using Numbers = std::vector<std::uint64_t>;
+  for (const std::uint64_t first_spared : {5U, 6U}) {
+    TcpBench bench(with_buffers(60, 1000));
+    for (int i = 0; i < 5; i++) bench.write(25 * kSegmentBytes);
+    for (int round = 0; round < 2; round++) {
+      bench.send();
+      bench.acknowledge();
+    }
+
+    // The buffer begins after 30 segments, so it ends within the fourth message.
+    Numbers withdrawn;
+    for (const TcpMessage& message : bench.connection.withdraw_unbuffered(first_spared))
+      withdrawn.push_back(message.id.number);
+    bench.rounds();
+    CHECK(withdrawn == (first_spared == 5 ? Numbers{4} : Numbers{4, 5}));
+    CHECK(bench.completed == (first_spared == 5 ? Numbers{1, 2, 3, 5} : Numbers{1, 2, 3}));
+    CHECK(bench.metrics.segments == 25 * bench.completed.size());
+    CHECK(bench.connection.may_bypass(0, 1));
+  }
+}
+
+TEST_CASE("tcp: a withdrawn message that was partly sent is never completed") {
+  TcpBench bench(with_buffers(60, 1000));
+  bench.write(100 * kSegmentBytes);
+  bench.send(0b1);
+  CHECK(bench.connection.withdraw_unbuffered(2).size() == 1);
+
+  bench.acknowledge();
+  CHECK(bench.rounds() == BurstSizes{1});
+  CHECK(bench.completed.empty());
+  CHECK(bench.connection.idle());
+}
+
 TEST_CASE("tcp: messages behind a burst that was lost in a queue wait until each of its segments has arrived") {
   // Returns how many messages a burst of the segments [first, end) releases. A new burst completes one message.
   Reassembly reassembly;

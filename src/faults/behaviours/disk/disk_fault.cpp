@@ -15,8 +15,11 @@ namespace {
 
 /// The host of a killed process goes on sending.
 bool disk_fault_loses_queue(const DiskFaultOptions& options, const DiskCommand& begin) {
-  const bool is_after_step = follows_step(options.after) || options.after_write;
-  return loses_queue(options.queued, is_after_step || begin.action == DiskCommand::Action::kill);
+  return loses_queue(options.queued, begin.action == DiskCommand::Action::kill);
+}
+
+bool disk_fault_spares_step(const DiskFaultOptions& options) {
+  return spares_step(options.queued, follows_step(options.after) || options.after_write);
 }
 
 }  // namespace
@@ -79,6 +82,7 @@ std::optional<StopPlan> DiskFault::stop_plan() const {
                   .state = RestartState::disk,
                   .keeps = begin_.keeps,
                   .loses_unsent = disk_fault_loses_queue(options_, begin_),
+                  .spares_last_step = disk_fault_spares_step(options_),
                   .period = period_,
                   .when = options_.when,
                   .after = options_.after,
@@ -139,7 +143,7 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
-  if (ends_process(begin_.action) && disk_fault_loses_queue(options_, begin_))
+  if (ends_process(begin_.action) && disk_fault_loses_queue(options_, begin_) && !disk_fault_spares_step(options_))
     out.emit(WorkControl{.action = WorkControl::Action::lose_unsent});
   const bool stalls = begin_.action == DiskCommand::Action::stall;
   inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : kDiskSlowed);

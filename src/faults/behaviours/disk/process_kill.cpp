@@ -13,7 +13,7 @@ class ProcessKill final : public DiskFault {
       static const auto table = disk_fault_params<Options>().add(
           "queued", &Options::queued,
           "what happens to messages that have not left the agent's link when it is killed; if not given, they are "
-          "`sent`, because the host keeps running");
+          "`sent`, because the host keeps running; under TCP, that covers only the send buffers");
       return table;
     }
   };

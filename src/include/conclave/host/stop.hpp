@@ -29,6 +29,9 @@ struct StopPlan {
   RestartState state = RestartState::kept;  ///< `disk` means `lost` for an agent without a disk
   std::optional<std::uint64_t> keeps{};     ///< unsynced writes that survive a power failure; random if not set
   bool loses_unsent = false;                ///< the messages that wait for the agent's link are lost
+  /// The messages of the step that triggers the stop are sent in any case. Requires `after_write`, or `after` without a
+  /// wait.
+  bool spares_last_step = false;
 
   // A plan has one of the following ways to begin.
   TimeWindow period{kNever, kNever};

@@ -217,7 +217,6 @@ struct Agent {
   std::uint64_t copies_accepted = 0;  ///< the copies whose waits are in `receiving`, whether or not they were delivered
   Use stepping;                       ///< of itself
   std::uint64_t computed = 0;         ///< operations that SimGrid has done for it
-  Duration queued_at_crash{};         ///< the longest that its link still had to send
   Duration handled_ahead{};           ///< the part of `handling` that it has spent on the first input of its inbox
   std::uint64_t wanted = 0;           ///< requests that it has taken from an unpaced workload
   /// Null until it first asks.

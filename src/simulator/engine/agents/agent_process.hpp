@@ -31,6 +31,8 @@ struct AgentProcess final : Process {
   Time scheduled = kNever;    ///< the latest alarm that was put into the executor's queue
   State applied = State::up;  ///< the state that the engine has last acted on
   bool suspended = false;     ///< the agent's computations are suspended
+  /// The number of the first message of the step that a stop spares.
+  std::uint64_t first_spared = 0;
 };
 
 /// True if the agent is not free before this time. A pause counts only if something waits for its end.

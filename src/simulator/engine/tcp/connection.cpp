@@ -446,4 +446,30 @@ std::vector<TcpMessage> TcpConnection::abandon() {
   return messages;
 }
 
+std::vector<TcpMessage> TcpConnection::withdraw_unbuffered(std::uint64_t first_spared) {
+  if (!flow_) return {};  // Thin messages always fit.
+  const std::uint64_t buffer_end = flow_->buffers.acknowledged() + options_.send_buffer.bytes;
+  CONCLAVE_ASSERT(sent_ <= buffer_end);
+
+  // Bytes that are already sent stay in the stream, although they complete no message.
+  StreamRange gap{sent_, sent_};
+  std::vector<TcpMessage> withdrawn;
+  for (TcpMessage& message : abandon()) {
+    if (message.end <= buffer_end) {
+      gap.first = gap.end = std::max(sent_, message.end);
+      messages_.push(std::move(message));
+    } else if (message.id.number < first_spared) {
+      gap.end = message.end;
+      withdrawn.push_back(std::move(message));
+    } else {
+      message.end -= gap.size();
+      messages_.push(std::move(message));
+    }
+  }
+
+  written_ -= gap.size();
+  flow_->buffers.withdraw(gap);
+  return withdrawn;
+}
+
 }  // namespace conclave

@@ -49,6 +49,8 @@ class TcpConnection {
 
   /// True if all written bytes are acknowledged.
   bool idle() const { return in_flight_ == 0 && unsent_bytes() == 0; }
+  /// True if all written bytes have departed, and none of them is known to be lost.
+  bool has_sent_all() const { return in_order() == written_; }
   /// True if a new connection would behave in the same way.
   bool is_initial() const { return idle() && thick_end() == 0 && !repair_ && !awaits_reader(); }
   std::uint32_t window_segments() const { return flow_ ? flow_->window.segments() : options_.initial_window; }
@@ -72,8 +74,10 @@ class TcpConnection {
   void adopt(Time now, std::uint64_t bytes, Burst& burst);
   /// Fills a numbered burst with the next bytes to send. Returns false if there are none or they must wait.
   bool fill(Time now, Burst& burst);
-  /// True if bursts have completed all messages with bytes in this range.
-  bool has_completed(StreamRange range) const { return range.end <= completed_; }
+  /// True if all messages with bytes in this range are completed by bursts, or withdrawn.
+  bool has_completed(StreamRange range) const {
+    return range.end <= completed_ || messages_.empty() || messages_.back().end <= range.first;
+  }
   /// Calls visit(message) for each message with bytes in a range that the receiver lacks.
   template <class Visit>
   void each_message_in(StreamRange range, Visit&& visit) const {
@@ -101,6 +105,9 @@ class TcpConnection {
   DropReason last_loss() const { return repair_ ? repair_->reason : DropReason::loss; }
   /// Takes the messages that no burst has completed.
   std::vector<TcpMessage> abandon();
+  /// Takes the messages that are not wholly in the send buffer, except those whose numbers are `first_spared` or
+  /// higher.
+  std::vector<TcpMessage> withdraw_unbuffered(std::uint64_t first_spared);
 
  private:
   /// Consecutive lost segments of one burst, whose loss the sender has not noticed.

@@ -298,6 +298,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
       !simulation_.network.link_faults.is_usual_loss(fate.lost_to))
     network_.endpoint(from.id).excess_loss.on_lost(now_, std::uint64_t{burst.segments} - burst.arrived);
 
+  socket.left = burst.left;
   socket.clear_at = burst.tail + simulation_.topology.destinations[index(to)].down.of(burst.first_segment_bytes());
   const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
   if (delayed && simulation_.network.link_faults.any() && socket.clear_at > burst.head + path.round_trip())

@@ -1,10 +1,20 @@
 #include "simulator/engine/tcp/socket_buffers.hpp"
 
+#include <utility>
+
 namespace conclave {
 
 void SocketBuffers::await(std::uint64_t number, std::uint64_t end) {
   unread_end_ = std::min(unread_end_, end);
   awaited_.push({number, end});
+}
+
+void SocketBuffers::withdraw(StreamRange bytes) {
+  unread_end_ = kAllRead;
+  std::exchange(awaited_, {}).each([&](const Awaited& message) {
+    if (message.end <= bytes.first) await(message.number, message.end);
+    if (message.end > bytes.end) await(message.number, message.end - bytes.size());
+  });
 }
 
 void SocketBuffers::read(std::uint64_t number) {

@@ -14,6 +14,7 @@
 
 #include "core/estimates/tcp.hpp"
 #include "simulator/engine/agents/agent.hpp"
+#include "simulator/engine/tcp/burst.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
@@ -41,12 +42,16 @@ class SocketBuffers {
   std::uint64_t limit() const { return std::min(acknowledged_ + send_, consumed() + window_); }
   /// The offset up to which the receiver has read the stream.
   std::uint64_t consumed() const { return std::min(acknowledged_, unread_end_); }
+  /// The offset at which the send buffer begins.
+  std::uint64_t acknowledged() const { return acknowledged_; }
   bool awaits_reader() const { return unread_end_ != kAllRead; }
   /// True if the receiver has more than a message that it is not known to have read.
   bool reader_lags() const { return unread_end_ < acknowledged_; }
 
   /// The receiver will report when it reads the sender's message of this number, which ends at `end`.
   void await(std::uint64_t number, std::uint64_t end);
+  /// Takes unsent bytes out of the stream, with the messages that end in them.
+  void withdraw(StreamRange bytes);
   /// The receiver has the stream up to this offset.
   void acknowledge(std::uint64_t in_order) { acknowledged_ = std::max(acknowledged_, in_order); }
   /// The receiver has read this message and all earlier ones.

@@ -42,6 +42,7 @@ struct TcpSocket {
   std::uint32_t receiver_outages;
   Time reset_at;  ///< when the sender learns of the receiver's next outage
   Time opened;
+  Time left{};                 ///< when the latest burst has passed the sender's link
   Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
   Time clear_at{};             ///< a message that is sent from then on cannot overtake a burst at the receiver
   Time timer_queued = kNever;  ///< the time of the earliest queued event of the socket's timer

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/faults/fault_events.hpp"
+#include "simulator/engine/agents/agent_process.hpp"
 #include "simulator/engine/queues/message_priorities.hpp"
 
 namespace conclave {
@@ -152,9 +153,17 @@ void TcpTransport::stop(Time now, Agent& agent) {
 void TcpTransport::lose_unsent(Time now, Agent& agent, Time at) {
   now_ = now;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  endpoint.written_at = std::max(endpoint.written_at, at);
   network_.note_emptied(agent.id, at);
   empty_queue(agent, endpoint.uplink);
-  close_all(agent);
+  if (!agent.process || !agent.process->spares_last_step()) return close_all(agent);
+
+  // The last step still sends, so a connection that loses nothing keeps its window.
+  std::vector<AgentId> keys;
+  endpoint.sockets.each([&](AgentId key, const TcpSocket& socket) {
+    if (!socket.connection.has_sent_all() || socket.left > at) keys.push_back(key);
+  });
+  for (const AgentId key : keys) close(agent, key, DropReason::host_off, counters().reset);
 }
 
 void TcpTransport::empty_queue(Agent& agent, BurstQueue& queue) {
@@ -173,11 +182,16 @@ void TcpTransport::close_all(Agent& agent) {
   while (!sockets.empty()) close(agent, sockets.first(), DropReason::host_off, counters().reset);
 }
 
-Duration TcpTransport::send_backlog(const Agent& agent) const {
-  std::uint64_t bytes = 0;
-  network_.endpoint(agent.id).sockets.each(
-      [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
-  return simulation_.network.fastest_sending_rate(simulation_.topology, agent).at(now_).rate.of(bytes);
+void TcpTransport::lose_unbuffered(Time now, Agent& agent, const FaultSources& crash) {
+  now_ = now;
+  const std::uint64_t first_spared = agent.process->spares_last_step() ? agent.process->first_spared : agent.messages;
+  network_.endpoint(agent.id).sockets.each([&](AgentId key, TcpSocket& socket) {
+    if (channel_of(key) >= kPriorities) return;  // The executor ends the transfers.
+    std::vector<TcpMessage> lost = socket.connection.withdraw_unbuffered(first_spared);
+    for (const TcpMessage& message : lost)
+      simulation_.network.note_lost_to_crash(simulation_.meters, message.id, peer_of(key), crash);
+    deliver_later(agent, peer_of(key), std::move(lost), DropReason::host_off);
+  });
 }
 
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {

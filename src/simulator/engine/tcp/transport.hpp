@@ -59,8 +59,8 @@ class TcpTransport final : private ConnectionsView {
   void stop(Time now, Agent& agent);
   /// Called when the agent's process crashes. Drops the data that have not left by `at`.
   void lose_unsent(Time now, Agent& agent, Time at);
-  /// The time that the agent's link needs for the bytes in its socket buffers.
-  Duration send_backlog(const Agent& agent) const;
+  /// Called when the agent's process ends. Drops the messages that it still holds because a send buffer was full.
+  void lose_unbuffered(Time now, Agent& agent, const FaultSources& crash);
   /// Inspects a record emitted by a step that begins now. If it reports a restart, the agent's connections are reset
   /// immediately, so that connections which peers open during that first step survive.
   void observe(Time now, Agent& agent, const Record& emitted);

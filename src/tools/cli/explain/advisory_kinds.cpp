@@ -196,7 +196,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`second_half_per_s`; `options`, `needed_window`"},
     {"scaled_stake", AdvisoryLevels::note, "Amounts of stake were scaled to integer weights.",
      "`group`, `exponent`, `vanished`"},
-    {"sent_after_crash", AdvisoryLevels::note, "A crashed agent had a long queue.", "`agents`, `queued_ns`"},
     {"shadowed_checker", AdvisoryLevels::note, "A user's checker has the name of a built-in one.",
      "`check`, `built_in`"},
     {"shadowed_component", AdvisoryLevels::note, "A user's component or record has the name of a built-in one.",
