@@ -118,11 +118,8 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
     const PathEstimate path = simulation_.plan.estimate->unheld().between(all, all);
-    // Under TCP the executors see only the messages that faults spare, on which the end must not depend.
-    const bool partial =
-        simulation_.network.tcp && (simulation_.network.link_faults.any() || simulation_.network.link_faults.cuts() ||
-                                    simulation_.topology.outages.any());
-    until = std::max(until, now + path.message({partial ? 0 : simulation_.network.largest_message}));
+    // Under TCP the executors see only some messages that bypass their connections, on which the end must not depend.
+    until = std::max(until, now + path.message({simulation_.network.tcp ? 0 : simulation_.network.largest_message}));
   }
   if (until > kStartOfRun) pending.until = until;
   return pending;

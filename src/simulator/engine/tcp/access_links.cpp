@@ -118,8 +118,6 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     sender->connected = true;
     if (burst.tail <= sender->last_delivery) reception.ends_with_link = false;
     if (!burst.messages.empty()) burst.tail = sender->last_delivery = std::max(sender->last_delivery, burst.tail);
-    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
-    counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
   }
 
   const bool is_acknowledged = stream && burst.connection != Burst::kBypassing;

@@ -127,6 +127,11 @@ void TcpCoreLinks::carry(std::uint32_t trunk, const BurstQueue::Grant& grant, Bu
       is_cut_at_trunk(simulation_, burst, simulation_.topology.routes.trunks[trunk], begins, burst.tail + lead_))
     burst.cut();
 
+  if (burst.hops_left == 0 && burst.connection != Burst::kDatagram) {
+    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
+    streams_waited_us_ += static_cast<std::uint64_t>(waited) * burst.messages.size();
+  }
+
   const QueueEntry next = burst.advance();
   if (burst.connection == Burst::kBypassing && burst.hops_left == 0)
     simulation_.network.tcp->note_crossed(burst, scheduler);

@@ -34,6 +34,8 @@ class TcpCoreLinks {
   const TrunkLoads& loads() const { return loads_; }
   /// The total time for which the last bursts of messages have waited for a trunk.
   double waited_s(std::uint32_t trunk) const { return trunk < links_.size() ? links_[trunk].waited_s : 0; }
+  /// The value of TcpMetrics::core_wait_us, for the messages that have passed their last link here.
+  std::uint64_t streams_waited_us() const { return streams_waited_us_; }
 
   /// Handles an event of a core link, whose agent is kNobody.
   void handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler);
@@ -59,6 +61,7 @@ class TcpCoreLinks {
   std::map<std::uint64_t, std::vector<CoreHop>> found_;
   std::deque<Shared> links_;  ///< the index is that in RouteTable::trunks; the list grows on demand
   TrunkLoads loads_;
+  std::uint64_t streams_waited_us_ = 0;
 };
 
 }  // namespace conclave

@@ -130,6 +130,7 @@ std::uint64_t TcpNetwork::connections() const {
 }
 
 void TcpNetwork::conclude(TcpMetrics& metrics) const {
+  metrics.core_wait_us += core_.streams_waited_us();
   for (const TcpEndpoint& endpoint : endpoints_) {
     endpoint.sockets.each([&](AgentId, const TcpSocket& socket) {
       metrics.queued += socket.connection.queued_messages();

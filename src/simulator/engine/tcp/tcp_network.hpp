@@ -124,7 +124,7 @@ class TcpNetwork {
 
   /// The number of sockets. Requires that no agent is running.
   std::uint64_t connections() const;
-  /// Counts what is left in the connections at the end of the run.
+  /// Counts what is left in the connections at the end of the run, and the waits at core links.
   void conclude(TcpMetrics& metrics) const;
 
   // How long link rules and retransmissions have delayed a message, for the trace. Thread-safe.
