@@ -360,12 +360,12 @@ class Faults(TcpTest):
 class EndedSender(TcpTest):
     """A sender with a link of 10 Mbit/s writes 100 messages of 1 MB within 100 ms."""
 
-    def delivered(self, stop, network=None, sinks=1):
+    def delivered(self, stop, network=None, sinks=1, code=OK):
         """The numbers of the delivered messages, on which both executors must agree."""
         self.scenario(star(1 + sinks, 4, 10), [source(1_000_000, 100, "1ms", pattern="all"), sink(count=sinks)], network,
                       faults=[{"agents": "source", **stop}], stop_at="200s")
-        exact = self.run_json("s.yaml", "--set", "executor=exact", "--trace", "--out", "run")
-        windowed = self.run_json("s.yaml", "--set", "executor=windowed", "--threads", 2, "--no-trace")
+        exact = self.run_json("s.yaml", "--set", "executor=exact", "--trace", "--out", "run", code=code)
+        windowed = self.run_json("s.yaml", "--set", "executor=windowed", "--threads", 2, "--no-trace", code=code)
         self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
         metrics = exact["metrics"]
         self.assertEqual(metrics["messages_sent"], metrics["messages_delivered"] + metrics["messages_dropped"])
@@ -386,7 +386,7 @@ class EndedSender(TcpTest):
         for network in {}, {"queue": "fair"}, {"transport": "none"}:
             with self.subTest(network=network):
                 self.assertEqual([49], self.delivered(crash, network))
-                self.assertEqual([], self.delivered({**crash, "queued": "lost"}, network))
+                self.assertEqual([], self.delivered({**crash, "queued": "lost"}, network, code=CHECK_FAILED))
         self.assertEqual([0, 1, 2, 3, 49], self.delivered({**crash, "queued": "sent"}))
         self.assertEqual([0, 1, 2, 3, 49], self.delivered({**crash, "behaviour": "process_kill", "lasts": "500s"}))
 
@@ -451,6 +451,48 @@ class RandomTraffic(CliTest):
                 self.assertGreater(event["message"], last.get(pair, -1))
                 last[pair], count = event["message"], count + 1
         return count
+
+
+def voting_scenario(seed):
+    """Groups that broadcast short and long messages over core links that they can fill."""
+    generator = random.Random(seed)
+    core, access = generator.choice(["5Mbps", "80Mbps", "300Mbps"]), generator.choice(["10Mbps", "100Mbps"])
+    hosts = generator.choice([7, 8])  # With 7, some agents share a host.
+    times = [["4ms", "20ms", "8ms"], ["20ms", "4ms", "60ms"], ["8ms", "60ms", "2ms"]]
+    platform = generator.choice([
+        {"regions": {"names": ["a", "b", "c"], "round_trips": times, "hosts": hosts, "bandwidth": access, "core_bandwidth": core}},
+        {"cluster": {"racks": 3, "hosts": hosts, "bandwidth": access, "uplink_bandwidth": core}}])
+    peers = source(0, name="peer", to="peer", count=12, pattern="all")
+    peers["workload"] = {"requests": 20, "every": generator.choice(["200us", "5ms", "70ms"]),
+                         "payload": generator.choice(["500B", "1kB", "3kB"]), "sizes": "uniform"}
+    agents = [peers, {"group": "replica", "count": 10, "stack": ["pbft"], "handling": generator.choice(["0s", "50us"])},
+              {"group": "client", "stack": ["consensus_client"],
+               "workload": {"requests": 8, "every": "30ms", "payload": generator.choice(["100B", "3kB", "30kB"])}}]
+    if hosts == 8 and generator.random() < 0.5:
+        peers["access_link"] = {"upload": "20Mbps", "download": "200Mbps", "latency": "3ms"}
+    restart = {"behaviour": "crash_recover", "agents": "replica[4]", "at": "35ms", "until": "60ms"}
+    return {"seed": seed, "platform": platform, "agents": agents, "stop_at": generator.choice(["100ms", "60s"]),
+            "network": {"transport": "tcp", "initial_window": generator.choice([10, 40])}, "checks": ["agreement"],
+            "faults": [restart] if generator.random() < 0.3 else []}
+
+
+class Batches(CliTest):
+    def result(self, executor, threads=1):
+        """A run that is cut off fails, because its work is open."""
+        run = self.conclave("run", "s.yaml", "--json", "--no-trace", "--set", f"executor={executor}", "--threads", threads)
+        self.assertIn(run.returncode, (OK, CHECK_FAILED), run.stderr)
+        return json.loads(run.stdout)
+
+    @in_both_sizes
+    def test_broadcasts_cross_core_links_in_batches_as_they_do_copy_by_copy(self):
+        for seed in range(1, count(9, 101)):
+            with self.subTest(seed=seed):
+                self.write("s.yaml", json.dumps(voting_scenario(seed)))
+                exact = self.result("exact")
+                for threads in 1, 3:
+                    windowed = self.result("windowed", threads)
+                    self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+                    self.assertEqual(exact["metrics"], windowed["metrics"])
 
 
 class Protocols(TcpTest):

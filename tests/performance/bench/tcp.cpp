@@ -75,9 +75,11 @@ std::vector<Row> tcp_rows() {
                                {times_the_time(1, 3), within_mebibytes(1024)}),
           with_and_without_tcp("tcp/gossipsub: 100 000 peers", "tests/performance/bench/scenarios/gossipsub.yaml",
                                {within_mebibytes(4096)}),
+          with_and_without_tcp("tcp/votes: 1000 replicas in four regions",
+                               "tests/performance/bench/scenarios/pbft_regions.yaml", {times_the_time(1, 4)}),
           voting_over_tcp("short_fault", 2,
                           "faults=[{ link: loss, probability: 1%, agents: 'replica[7]', from: 4s, until: 4100ms }]"),
-          voting_over_tcp("regions", 6,
+          voting_over_tcp("regions", 4,
                           "platform={ regions: { names: [a, b], round_trips: [[4ms, 40ms], [40ms, 4ms]], "
                           "hosts: 101 } }"),
           voting_over_tcp("loss", 9, "faults=[{ link: loss, probability: 1% }]"),

@@ -161,7 +161,7 @@ def tcp_voting(rows: Rows) -> str:
     table = Table(rows, "row | relative to the time without TCP | cause", "---|--:|---")
     for row, cause in (
             ("tcp/short_fault", "The fault is evaluated for each copy of a broadcast."),
-            ("tcp/regions", "Each copy for the other region queues at a core link."),
+            ("tcp/regions", "Each copy for the other region takes its own turn at a core link."),
             ("tcp/loss", "Under 1% loss, broadcasts become single copies, and a pair that has lost a segment keeps its "
                          "connection.")):
         table.add(f"`{row}`", table.ratio(row, "conclave", "without TCP"), cause)

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "simulator/engine/tcp/connection.hpp"
+#include "simulator/engine/tcp/long_bursts.hpp"
 #include "simulator/engine/tcp/reassembly.hpp"
 
 namespace conclave {
@@ -277,6 +278,20 @@ TEST_CASE("tcp: a withdrawn message that was partly sent is never completed") {
   CHECK(bench.rounds() == BurstSizes{1});
   CHECK(bench.completed.empty());
   CHECK(bench.connection.idle());
+}
+
+TEST_CASE("tcp: long bursts are clear once all have left the core links, and none can be overtaken") {
+  LongBursts bursts;
+  CHECK(bursts.are_clear_at(kStartOfRun));
+
+  bursts.enter();
+  bursts.enter();
+  bursts.leave(Time(2s));
+  CHECK_FALSE(bursts.are_clear_at(Time(3s)));
+
+  bursts.leave(Time(1s));
+  CHECK_FALSE(bursts.are_clear_at(Time(1500ms)));
+  CHECK(bursts.are_clear_at(Time(2s)));
 }
 
 TEST_CASE("tcp: messages behind a burst that was lost in a queue wait until each of its segments has arrived") {

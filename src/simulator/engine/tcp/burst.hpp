@@ -132,6 +132,8 @@ struct Burst {
   std::vector<TcpMessage> messages{};  ///< the messages that this burst completes at the receiver
 
   std::uint64_t first_segment_bytes() const { return std::min(bytes, kSegmentBytes + kSegmentHeaderBytes); }
+  /// True if it carries more than one segment of a stream.
+  bool is_long() const { return connection != kDatagram && bytes > first_segment_bytes(); }
   StreamRange range_of_segment(std::uint32_t position) const {
     const std::uint64_t first = range.first + position * kSegmentBytes;
     return {first, std::min(range.end, first + kSegmentBytes)};

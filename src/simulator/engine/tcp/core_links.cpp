@@ -83,18 +83,21 @@ std::uint32_t TcpCoreLinks::next_trunk(const Burst& burst) const {
   return burst.hop->trunk;
 }
 
-void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler) {
-  const bool turn = tcp_event_of(entry) == TcpEvent::core_turn;
-  const std::uint32_t trunk = turn ? entry.source : next_trunk(burst);
+TcpCoreLinks::Shared& TcpCoreLinks::link_at(std::uint32_t trunk) {
   const RouteTable& routes = simulation_.topology.routes;
   while (links_.size() <= trunk) {
     const auto next = static_cast<std::uint32_t>(links_.size());
     const bool has_priorities = simulation_.network.priorities && routes.is_card(next);
     links_.push_back({BurstQueue(simulation_.scenario.network.queue, has_priorities), routes.trunks[next].rate});
   }
+  return links_[trunk];
+}
 
+void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler) {
+  const bool turn = tcp_event_of(entry) == TcpEvent::core_turn;
+  const std::uint32_t trunk = turn ? entry.source : next_trunk(burst);
   const std::uint8_t priority = !turn && burst.hop->trunk == CoreHop::kSendersCard ? burst.priority : 0;
-  BurstQueue& queue = links_[trunk].queue;
+  BurstQueue& queue = link_at(trunk).queue;
   if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst, priority))
     carry(trunk, *grant, std::move(burst), scheduler);
   if (const Time due = queue.claim_turn(entry.time); due != kNever)
@@ -102,14 +105,15 @@ void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& 
 }
 
 void TcpCoreLinks::carry(std::uint32_t trunk, const BurstQueue::Grant& grant, Burst&& burst, TcpScheduler& scheduler) {
-  auto& [queue, best, waited_s] = links_[trunk];
+  Shared& link = links_[trunk];
   const ChangingLinks& changing = simulation_.topology.changing_links;
-  const LinkRate rate = changing.any() ? changing.rate_of(simulation_.topology.routes.trunks[trunk]) : LinkRate(best);
+  const LinkRate rate =
+      changing.any() ? changing.rate_of(simulation_.topology.routes.trunks[trunk]) : LinkRate(link.rate);
   const Time begins = std::min(grant.start + lead_, kFarFuture);
   const Duration takes = rate.crossing(burst.bytes, begins);
 
-  queue.occupy(grant, burst, takes);
-  waited_s += seconds(grant.start - burst.head) * static_cast<double>(burst.messages.size());
+  link.queue.occupy(grant, burst, takes);
+  link.waited_s += seconds(grant.start - burst.head) * static_cast<double>(burst.messages.size());
   if (simulation_.topology.routes.is_card(trunk)) {
     const AccessDirection direction =
         burst.hop->trunk == CoreHop::kSendersCard ? AccessDirection::up : AccessDirection::down;
@@ -127,15 +131,44 @@ void TcpCoreLinks::carry(std::uint32_t trunk, const BurstQueue::Grant& grant, Bu
       is_cut_at_trunk(simulation_, burst, simulation_.topology.routes.trunks[trunk], begins, burst.tail + lead_))
     burst.cut();
 
-  if (burst.hops_left == 0 && burst.connection != Burst::kDatagram) {
-    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
-    streams_waited_us_ += static_cast<std::uint64_t>(waited) * burst.messages.size();
-  }
-
   const QueueEntry next = burst.advance();
-  if (burst.connection == Burst::kBypassing && burst.hops_left == 0)
+  if (burst.hops_left == 0 && burst.connection != Burst::kDatagram) {
+    note_stream_wait(burst.queued, burst.messages.size());
     simulation_.network.tcp->note_crossed(burst, scheduler);
+  }
   scheduler.post(next, std::move(burst));
+}
+
+void TcpCoreLinks::carry_copy(std::uint32_t trunk, std::uint64_t bytes, SegmentBatch::Copy& copy) {
+  Shared& link = link_at(trunk);
+  const Time start = std::max(link.queue.free_at(), copy.head);
+  const Duration takes = link.rate.of(bytes), waited = start - copy.head;
+  copy.head = std::min(start + takes, kFarFuture);
+  copy.queued += waited;
+  link.queue.busy_until(copy.head);
+  link.waited_s += seconds(waited);
+  simulation_.meters.long_queues.add(kNobody, {waited, LongQueues::Place::trunk, kNobody, trunk});
+
+  const Time begins = std::min(start + lead_, kFarFuture), ends = begins + takes;
+  if (ends < link.summed_in.until) {
+    link.summed_bytes += bytes;
+    return;
+  }
+  record_summed_load(trunk);
+  loads_.add({trunk, bytes, begins, ends});
+  link.summed_in = {ends,
+                    std::min(ends - ends.time_since_epoch() % kLoadSlice + kLoadSlice, simulation_.ending.stop_at())};
+}
+
+void TcpCoreLinks::record_summed_load(std::uint32_t trunk) {
+  Shared& link = links_[trunk];
+  if (link.summed_bytes == 0) return;
+  loads_.add({trunk, std::exchange(link.summed_bytes, 0), link.summed_in.from, link.summed_in.from});
+}
+
+const TrunkLoads& TcpCoreLinks::loads() {
+  for (std::uint32_t trunk = 0; trunk < links_.size(); trunk++) record_summed_load(trunk);
+  return loads_;
 }
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 // separately.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -16,6 +17,7 @@
 
 #include "simulator/engine/network/trunk_loads.hpp"
 #include "simulator/engine/tcp/burst_queue.hpp"
+#include "simulator/engine/tcp/segment_batch.hpp"
 
 namespace conclave {
 
@@ -31,7 +33,7 @@ class TcpCoreLinks {
   Duration until_first_hop(std::uint32_t from_host, std::uint32_t to_host) const;
   /// The least time from an event of a queue to an event that it causes at an agent.
   Duration lookahead() const { return lookahead_; }
-  const TrunkLoads& loads() const { return loads_; }
+  const TrunkLoads& loads();
   /// The total time for which the last bursts of messages have waited for a trunk.
   double waited_s(std::uint32_t trunk) const { return trunk < links_.size() ? links_[trunk].waited_s : 0; }
   /// The value of TcpMetrics::core_wait_us, for the messages that have passed their last link here.
@@ -39,6 +41,14 @@ class TcpCoreLinks {
 
   /// Handles an event of a core link, whose agent is kNobody.
   void handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler);
+  /// Takes a copy of a batch over a trunk, as handle() would its burst. Requires a first-in, first-out queue, and a
+  /// trunk that is no card and never changes.
+  void carry_copy(std::uint32_t trunk, std::uint64_t bytes, SegmentBatch::Copy& copy);
+  /// Counts messages of streams that have passed their last link here, and have waited so long in all.
+  void note_stream_wait(Duration queued, std::size_t messages) {
+    streams_waited_us_ +=
+        static_cast<std::uint64_t>(std::chrono::round<std::chrono::microseconds>(queued).count()) * messages;
+  }
 
  private:
   std::vector<CoreHop> read_hops(std::uint32_t from_zone, std::uint32_t to_zone) const;
@@ -49,7 +59,13 @@ class TcpCoreLinks {
     BurstQueue queue;
     SerialisationRate rate;
     double waited_s = 0;
+    /// The bytes of batches in this part of one slice of the loads are summed here before they join those.
+    TimeWindow summed_in{kStartOfRun, kStartOfRun};
+    std::uint64_t summed_bytes = 0;
   };
+
+  Shared& link_at(std::uint32_t trunk);
+  void record_summed_load(std::uint32_t trunk);
 
   Simulation& simulation_;
   Duration lead_ = Duration::max();  ///< how much earlier than the agents' clock the queues run

@@ -6,7 +6,8 @@
 // this log over, and is then in the state that it would have had all along.
 //
 // A copy that queues at core links travels as a burst, but also needs no connection and no acknowledgement: the last of
-// these links enters the time of the acknowledgement here.
+// these links enters the time of the acknowledgement here. The copies of a broadcast can share one object even then
+// (segment_batch.hpp).
 //
 // This path needs `queue: fifo`, and direct_path.cpp has the other conditions.
 //

@@ -26,13 +26,6 @@ bool traces_delays(const Simulation& simulation) {
   return simulation.network.link_faults.any() && simulation.meters.stream.wants(EventKind::delivered);
 }
 
-/// Records how long one copy has waited for its sender's link, which it enters at `start`. The figures count no wait
-/// beyond `stop_at`.
-void note_wait(const Ending& ending, Agent& from, const TcpMessage& copy, Time sent, Time start) {
-  from.sending.waited += (start - sent) / copy.copies;
-  from.copies_waited.add(std::min(start, ending.stop_at()) - sent);
-}
-
 /// The rate over time at which the fat pipes of a route carry one connection.
 class Pace {
  public:
@@ -278,7 +271,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   if (burst.connection == Burst::kBypassing) {
-    note_wait(simulation_.ending, from, burst.messages.front(), burst.sent, start);
+    note_wait(from, burst.messages.front().copies, burst.sent, start);
     Time never_held{};
     return set_out(from, std::move(burst), path, {}, never_held);
   }
@@ -305,7 +298,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
     network_.endpoint(from.id).has_stragglers = true;  // the burst is still arriving when it is acknowledged
 
   for (const TcpMessage& message : burst.messages) {
-    note_wait(simulation_.ending, from, message, burst.sent, start);
+    note_wait(from, message.copies, burst.sent, start);
     if (StepRecorder* recorder = simulation_.meters.step_recorder)
       recorder->note_tcp_copy(
           from, to, message,
@@ -320,7 +313,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
 void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path) {
   const Fate fate = judge_datagram(simulation_, burst, start, path.latency);
-  note_wait(simulation_.ending, from, burst.messages.front(), burst.sent, start);
+  note_wait(from, burst.messages.front().copies, burst.sent, start);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
   if (StepRecorder* recorder = simulation_.meters.step_recorder; recorder && fate.delay > Duration::zero())
@@ -378,6 +371,7 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
     burst.ahead -= to_core;
     burst.hop = path.hops.data();
     burst.hops_left = static_cast<std::uint32_t>(path.hops.size());
+    if (burst.is_long()) network_.endpoint(from.id).long_bursts.enter();
   }
 
   const QueueEntry next = burst.advance();

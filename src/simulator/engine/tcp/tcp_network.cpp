@@ -99,13 +99,24 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
 }
 
 void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
+  if (burst.connection == Burst::kBypassing)
+    note_crossed(Crossed{burst.from, burst.to, burst.range.first, burst.number, burst.head}, scheduler);
+  if (!burst.is_long()) return;
+
+  const Topology& topology = simulation_.topology;
+  const Destination& there = topology.destinations[index(burst.to)];
+  const Duration latency = topology.routes.latency(topology.destinations[index(burst.from)].host, there.host);
+  endpoint(burst.from).long_bursts.leave(burst.tail + there.down.of(burst.first_segment_bytes()) - latency);
+}
+
+void TcpNetwork::note_crossed(const Crossed& copy, TcpScheduler& scheduler) {
   const std::vector<Destination>& places = simulation_.topology.destinations;
   const Time at =
-      burst.head + simulation_.topology.routes.latency(places[index(burst.to)].host, places[index(burst.from)].host);
-  TcpEndpoint& sender = endpoint(burst.from);
-  sender.crossing.set_acknowledged(burst.from, burst.range.first, burst.to, at);
-  if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))
-    scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, burst.from, index(burst.to), burst.number),
+      copy.arrives + simulation_.topology.routes.latency(places[index(copy.to)].host, places[index(copy.from)].host);
+  TcpEndpoint& sender = endpoint(copy.from);
+  sender.crossing.set_acknowledged(copy.from, copy.message, copy.to, at);
+  if (auto adopted = sender.adopted_early.extract({copy.message, copy.to}))
+    scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, copy.from, index(copy.to), copy.burst),
                    std::move(adopted.mapped()));
 }
 

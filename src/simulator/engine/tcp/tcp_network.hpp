@@ -18,6 +18,7 @@
 #include "simulator/engine/tcp/core_links.hpp"
 #include "simulator/engine/tcp/direct_horizons.hpp"
 #include "simulator/engine/tcp/direct_sends.hpp"
+#include "simulator/engine/tcp/long_bursts.hpp"
 #include "simulator/engine/tcp/peer_table.hpp"
 #include "simulator/engine/tcp/reassembly.hpp"
 #include "simulator/engine/tcp/recent_loss.hpp"
@@ -64,6 +65,7 @@ struct TcpEndpoint {
 
   DirectSends direct;
   DirectSends crossing;  ///< the direct messages to peers behind core links
+  LongBursts long_bursts;
   /// The acknowledgements that a connection has adopted before their time was known, by message and peer.
   std::map<std::pair<std::uint64_t, AgentId>, Burst> adopted_early;
   /// The peers whose direct messages a socket has adopted because the peer's host was about to go down.
@@ -91,6 +93,15 @@ struct TcpEndpoint {
 
 class TcpNetwork {
  public:
+  /// A copy that bypasses its connection, and has passed its last core link.
+  struct Crossed {
+    AgentId from;
+    AgentId to;
+    std::uint64_t message;
+    std::uint64_t burst;
+    Time arrives;  ///< When its first segment reaches the receiver's link.
+  };
+
   /// Borrows the simulation. Requires its routes, destinations, outages and link faults.
   explicit TcpNetwork(Simulation& simulation);
 
@@ -114,8 +125,16 @@ class TcpNetwork {
   /// Requires uniform_from() for some agent.
   Duration longest_round_trip() const { return longest_round_trip_; }
 
-  /// Called by the last core link of a bypassing burst, while no agent runs. The burst's `head` is at its receiver.
+  /// True if the host has one agent, and an access link at which only that agent queues.
+  bool has_own_link(std::uint32_t host) const {
+    const RouteTable& routes = simulation_.topology.routes;
+    return tenants_[host] == 1 && routes.has_access_link(host) && !routes.has_card(host);
+  }
+
+  /// Tells the sender that a burst has passed its last core link, and that its times are those at the receiver's link.
+  /// Both functions require that no agent is running.
   void note_crossed(const Burst& burst, TcpScheduler& scheduler);
+  void note_crossed(const Crossed& copy, TcpScheduler& scheduler);
 
   /// A crash at this time loses the agent's bursts so far that have not left. Both functions are thread-safe.
   void note_emptied(AgentId id, Time at);

@@ -57,6 +57,7 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
 
   const bool direct = may_go_directly(message);
   if (direct && broadcast_directly(message)) return;
+  if (direct && may_send_as_batch(message)) return send_as_batch(message);
   bool went_directly = false;
   departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
     const TcpPath path = network_.path(from, to);

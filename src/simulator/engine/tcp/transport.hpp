@@ -8,6 +8,7 @@
 // Every event of one agent causes events at another only after the latency between them, so both executors can run it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "simulator/engine/departure.hpp"
 #include "simulator/engine/handover.hpp"
 #include "simulator/engine/tcp/burst_store.hpp"
+#include "simulator/engine/tcp/segment_batch.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -40,6 +42,9 @@ class TcpTransport final : private ConnectionsView {
   /// Borrows all three. Requires `simulation.network.tcp`.
   TcpTransport(Simulation& simulation, TcpDriver& driver, Metrics& metrics)
       : simulation_(simulation), network_(*simulation.network.tcp), driver_(driver), metrics_(metrics) {}
+
+  /// Lets broadcasts travel as batches, which it appends to this list. It borrows the list.
+  void collect_batches(std::vector<SegmentBatch>& batches) { batches_ = &batches; }
 
   /// The bytes of a message on the wire, if it is sent alone.
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
@@ -97,6 +102,14 @@ class TcpTransport final : private ConnectionsView {
     Duration latency;
     Duration round_trip;
   };
+  /// How the latest batch with a receiver in a zone reaches that zone.
+  struct BatchZone {
+    AgentId from = kNobody;
+    std::uint64_t message = 0;
+    std::size_t route = 0;  ///< The position among the routes of the batch.
+    Duration until_first_hop{};
+    bool is_paced = false;  ///< A fat pipe slows the route, so its copies need their connections.
+  };
   /// How a burst has passed the receiver's link.
   struct Reception {
     Time acknowledged;
@@ -140,6 +153,13 @@ class TcpTransport final : private ConnectionsView {
   DirectFlight direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const;
   void adopt_direct(const Agent& from, AgentId to, const TcpPath& path, TcpSocket& socket, std::uint64_t number);
 
+  // batch_sending.cpp
+  bool may_send_as_batch(const Outgoing& message) const;
+  void send_as_batch(const Outgoing& message);
+  const BatchZone* find_batch_zone(const Outgoing& message, AgentId to, SegmentBatch& batch);
+  bool bypass_in_batch(const Outgoing& message, AgentId to, bool is_thin_for_all);
+  void add_to_batch(const Outgoing& message, AgentId to, const BatchZone& zone, SegmentBatch& batch);
+
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
   TcpSocket* open(Agent& from, AgentId key, const TcpPath& path, Time now);
@@ -178,6 +198,12 @@ class TcpTransport final : private ConnectionsView {
   TcpMetrics& counters() { return metrics_.tcp ? *metrics_.tcp : metrics_.tcp.emplace(); }
   /// When the agent can next put bytes on its link.
   Time sending_time(const Agent& from) { return std::max(now_, network_.endpoint(from.id).written_at); }
+  /// Records how long one of a message's copies has waited for its sender's link, which it enters at `start`. The
+  /// figures count no wait beyond `stop_at`.
+  void note_wait(Agent& from, std::uint32_t copies, Time sent, Time start) const {
+    from.sending.waited += (start - sent) / copies;
+    from.copies_waited.add(std::min(start, simulation_.ending.stop_at()) - sent);
+  }
   bool is_local(const Agent& agent, AgentId other) const {
     return simulation_.topology.destinations[index(other)].host == agent.host;
   }
@@ -189,6 +215,8 @@ class TcpTransport final : private ConnectionsView {
   const std::uint32_t agents_ = simulation_.scenario.roster.size();
   Time now_;
   AgentId viewer_{};
+  std::vector<SegmentBatch>* batches_ = nullptr;  ///< It is null if the executor takes no batches.
+  std::vector<BatchZone> batch_zones_;            ///< The index is the zone.
 };
 
 }  // namespace conclave

@@ -28,6 +28,7 @@ class Arrivals {
   /// As in SparseBroadcasts.
   void add(const SparseBroadcast& sparse, std::int64_t window) { sparse_.add(sparse, window); }
   void add(const BatchCursor& batch, std::int64_t window) { sparse_.add(batch, window); }
+  void add_copy(std::uint32_t slot, AgentId to, Time at) { sparse_.add_copy(slot, to, at); }
   /// Begins a window: chooses the lanes that have something for it.
   void open(Time begins, Time ends);
   /// The next agent that broadcasts may reach in the window, in ascending order, or kNobody.

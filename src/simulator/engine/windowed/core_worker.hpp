@@ -9,8 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "simulator/engine/tcp/batch_queue.hpp"
 #include "simulator/engine/tcp/burst_store.hpp"
-#include "simulator/engine/tcp/core_links.hpp"
+#include "simulator/engine/tcp/tcp_network.hpp"
 
 namespace conclave {
 
@@ -24,10 +25,15 @@ struct PostedBurst {
 
 class CoreWorker final : public TcpScheduler {
  public:
-  /// Borrows the links.
-  explicit CoreWorker(TcpCoreLinks& links) : links_(links) {}
+  /// Borrows the simulation. Requires `simulation.network.tcp`.
+  explicit CoreWorker(Simulation& simulation) : links_(simulation.network.tcp->core()), batches_(simulation) {}
 
-  std::optional<Time> next_due() const { return queue_.empty() ? std::nullopt : std::optional(queue_.top().time); }
+  /// Their copies run between the bursts, and leave through the output of this queue.
+  BatchQueue& batches() { return batches_; }
+  std::optional<Time> next_due() const {
+    const Time due = std::min(queue_.empty() ? kNever : queue_.top().time, batches_.next_due());
+    return due == kNever ? std::nullopt : std::optional(due);
+  }
   /// Takes an event that an agent has caused in this window, and borrows it until run() returns.
   void accept(PostedBurst& event) { accepted_.push_back({event.entry, &event.burst}); }
 
@@ -50,6 +56,8 @@ class CoreWorker final : public TcpScheduler {
 
     accepted_.clear();
     while (!queue_.empty() && queue_.top().time < ends) handle_next(hand_on);
+    batches_.run_before({.time = ends}, *this);
+    hand_on_posted(hand_on);
   }
 
   void post(const QueueEntry& entry, Burst&& burst) override {
@@ -73,12 +81,18 @@ class CoreWorker final : public TcpScheduler {
   }
   template <class HandOn>
   void handle(const QueueEntry& entry, Burst&& burst, const HandOn& hand_on) {
+    batches_.run_before(entry, *this);
     links_.handle(entry, std::move(burst), *this);
+    hand_on_posted(hand_on);
+  }
+  template <class HandOn>
+  void hand_on_posted(const HandOn& hand_on) {
     for (PostedBurst& each : posted_) hand_on(std::move(each));
     posted_.clear();
   }
 
   TcpCoreLinks& links_;
+  BatchQueue batches_;
   std::vector<Accepted> accepted_;
   std::vector<PostedBurst> posted_;  ///< the bursts that the current event has posted to agents
   EventQueue queue_;

@@ -45,6 +45,13 @@ void SparseBroadcasts::add(const BatchCursor& batch, std::int64_t window) {
   page(std::max(window, state_.window_of(due)), batch.receivers.front()).batches.push_back(batch);
 }
 
+void SparseBroadcasts::add_copy(std::uint32_t slot, AgentId to, Time at) {
+  if (recent_.empty()) recent_.resize(kRecent);
+  const std::int64_t window = state_.window_of(at);
+  const Duration offset = at - Time(state_.lookahead * window);
+  page(window, to).copies.push_back({to, static_cast<std::uint32_t>(offset.count()), slot});
+}
+
 void SparseBroadcasts::start_cursor(const SparseBroadcast& sparse, std::uint32_t latency_class, std::int64_t window) {
   const AgentRange to = state_.broadcasts[sparse.slot].to;
   const std::vector<AgentId>& receivers = classes_[latency_class].receivers;

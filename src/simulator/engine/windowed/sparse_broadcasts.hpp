@@ -49,6 +49,8 @@ class SparseBroadcasts {
   void add(const SparseBroadcast& sparse, std::int64_t window);
   /// The same for a batch. Requires that its receivers are agents of this worker.
   void add(const BatchCursor& batch, std::int64_t window);
+  /// The same for one copy whose time is known, and to which no link rule applies.
+  void add_copy(std::uint32_t slot, AgentId to, Time at);
   /// The first window in which something can arrive.
   std::optional<std::int64_t> first() const {
     return pages_.empty() ? std::nullopt : std::optional(pages_.begin()->first.first);

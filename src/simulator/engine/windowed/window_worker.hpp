@@ -55,6 +55,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         waiting_(agents, words_),
         batch_(state) {
     outgoing.resize(workers);
+    if (tcp_) tcp_->collect_batches(segment_batches);
     if (!state.interleaves_agents()) return;
     CONCLAVE_ASSERT(workers == 1);
     std::vector<std::uint32_t> host_of;
@@ -146,6 +147,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void accept(LinkParcel&& parcel) { schedule(queues_->store(std::move(parcel))); }
   void accept(const QueueEntry& entry) { schedule(entry); }
   void accept(const BatchCursor& batch, std::int64_t window) { arrivals_.add(batch, window); }
+  void accept_copy(std::uint32_t slot, AgentId to, Time at) { arrivals_.add_copy(slot, to, at); }
   void accepted() { note_due(); }
 
   /// As in Arrivals.
@@ -170,6 +172,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::vector<Broadcast> launched;    ///< by its agents in this window
   std::vector<Singles> outgoing;      ///< by the worker that has the receiver
   std::vector<PostedBurst> posted;    ///< for other workers and for core links
+  std::vector<SegmentBatch> segment_batches;
   std::vector<LinkParcel> parcels_for_others;
   std::vector<LinkParcel> parcels_for_links;
   std::vector<SenderStop> stops;

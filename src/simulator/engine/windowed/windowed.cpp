@@ -76,7 +76,7 @@ WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned t
     workers_.back()->prepare_all();
     simulation.meters.unmerged_metrics.push_back(&workers_.back()->metrics);
   }
-  if (simulation.network.tcp) core_.emplace(simulation.network.tcp->core());
+  if (simulation.network.tcp) core_.emplace(simulation);
   if (workers_.size() > 1) crew_ = std::make_unique<WindowCrew>(workers_.size(), threads);
 }
 
@@ -235,9 +235,35 @@ void WindowedExecutor::hand_on_bursts(Time ends) {
   for (WindowWorker* worker : ran_)
     for (PostedBurst& each : worker->posted)
       each.entry.agent == kNobody ? core_->accept(each) : hand_on(std::move(each));
+  accept_segment_batches();
   core_->run(ends, hand_on);
+  any = hand_on_segment_batches() || any;
   for (WindowWorker* worker : ran_) worker->posted.clear();
   for (std::size_t i = 0; any && i < workers_.size(); i++) workers_[i]->accepted();
+}
+
+/// Gives each batch of TCP the slot of a broadcast, under which its copies reach their receivers.
+void WindowedExecutor::accept_segment_batches() {
+  for (WindowWorker* worker : ran_) {
+    for (SegmentBatch& batch : worker->segment_batches) {
+      const std::uint32_t slot = take_slot();
+      store(slot, {batch.id, batch.to, batch.bytes, batch.first_leaves, batch.body}, batch.turn);
+      core_->batches().accept(std::move(batch), slot);
+    }
+    worker->segment_batches.clear();
+  }
+}
+
+/// Returns true if a worker has got a copy.
+bool WindowedExecutor::hand_on_segment_batches() {
+  auto& [arrivals, last] = core_->batches().output();
+  const bool any = !arrivals.empty();
+  const std::uint32_t share = workers_.front()->size();
+  for (const auto& [at, to, slot] : arrivals) workers_[index(to) / share]->accept_copy(slot, to, at);
+  for (const BatchQueue::Arrival& each : last) fanned_.emplace(each.at, each.slot);
+  arrivals.clear();
+  last.clear();
+  return any;
 }
 
 /// Runs the shared links through the window, and gives each parcel to the worker of its receiver.

@@ -62,6 +62,8 @@ class WindowedExecutor final : public Executor, private SharedLinkOutput {
   void run_workers(std::int64_t window, Time begins, Time ends);
   void merge();
   void hand_on_bursts(Time ends);
+  void accept_segment_batches();
+  bool hand_on_segment_batches();
   void run_shared_links(Time ends);
   WindowWorker& worker_of(AgentId id);
   void deliver(LinkParcel&& parcel) override;
