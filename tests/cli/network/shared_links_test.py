@@ -172,10 +172,11 @@ class Cases(SharedLinks):
             scenario = {"platform": SLOW_STAR, "network": network, "executor": executor, "agents": groups, "faults": [crash]}
             self.assertEqual(arrive, len(self.arrivals(scenario)))
 
-    def test_a_crash_at_a_step_loses_the_queue_unless_it_follows_that_step(self):
+    def test_a_crash_at_a_step_loses_the_queue_except_the_step_that_it_follows(self):
         sender = traffic("a", workload={"requests": 30, "every": "100ms", "payload": "1MB"})
         after = {"kinds": ["traffic_item"], "when": {"nth": 11}}
-        for moment, arrive in ({"when": {"nth": 16}}, 1), ({"after": {**after, "wait": "500ms"}}, 1), ({"after": after}, 11):
+        for moment, arrive in (({"when": {"nth": 16}}, 1), ({"after": {**after, "wait": "500ms"}}, 1),
+                               ({"after": {**after, "when": {"nth": 16}}}, 2), ({"after": after, "queued": "sent"}, 11)):
             scenario = {"platform": SLOW_STAR, "agents": [sender, traffic("b")],
                         "faults": [{"behaviour": "crash", "agents": "a", **moment}]}
             self.assertEqual(arrive, len(self.arrivals(scenario)), moment)
