@@ -8,6 +8,7 @@
 // Every event of one agent causes events at another only after the latency between them, so both executors can run it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "simulator/engine/departure.hpp"
 #include "simulator/engine/handover.hpp"
 #include "simulator/engine/tcp/burst_store.hpp"
+#include "simulator/engine/tcp/segment_batch.hpp"
 #include "simulator/engine/tcp/tcp_network.hpp"
 
 namespace conclave {
@@ -41,6 +43,9 @@ class TcpTransport final : private ConnectionsView {
   TcpTransport(Simulation& simulation, TcpDriver& driver, Metrics& metrics)
       : simulation_(simulation), network_(*simulation.network.tcp), driver_(driver), metrics_(metrics) {}
 
+  /// Lets broadcasts travel as batches, which it appends to this list. It borrows the list.
+  void collect_batches(std::vector<SegmentBatch>& batches) { batches_ = &batches; }
+
   /// The bytes of a message on the wire, if it is sent alone.
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
   /// `payload` is the size without any header.
@@ -59,8 +64,8 @@ class TcpTransport final : private ConnectionsView {
   void stop(Time now, Agent& agent);
   /// Called when the agent's process crashes. Drops the data that have not left by `at`.
   void lose_unsent(Time now, Agent& agent, Time at);
-  /// The time that the agent's link needs for the bytes in its socket buffers.
-  Duration send_backlog(const Agent& agent) const;
+  /// Called when the agent's process ends. Drops the messages that it still holds because a send buffer was full.
+  void lose_unbuffered(Time now, Agent& agent, const FaultSources& crash);
   /// Inspects a record emitted by a step that begins now. If it reports a restart, the agent's connections are reset
   /// immediately, so that connections which peers open during that first step survive.
   void observe(Time now, Agent& agent, const Record& emitted);
@@ -96,6 +101,14 @@ class TcpTransport final : private ConnectionsView {
     Time leaves;
     Duration latency;
     Duration round_trip;
+  };
+  /// How the latest batch with a receiver in a zone reaches that zone.
+  struct BatchZone {
+    AgentId from = kNobody;
+    std::uint64_t message = 0;
+    std::size_t route = 0;  ///< The position among the routes of the batch.
+    Duration until_first_hop{};
+    bool is_paced = false;  ///< A fat pipe slows the route, so its copies need their connections.
   };
   /// How a burst has passed the receiver's link.
   struct Reception {
@@ -140,6 +153,13 @@ class TcpTransport final : private ConnectionsView {
   DirectFlight direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const;
   void adopt_direct(const Agent& from, AgentId to, const TcpPath& path, TcpSocket& socket, std::uint64_t number);
 
+  // batch_sending.cpp
+  bool may_send_as_batch(const Outgoing& message) const;
+  void send_as_batch(const Outgoing& message);
+  const BatchZone* find_batch_zone(const Outgoing& message, AgentId to, SegmentBatch& batch);
+  bool bypass_in_batch(const Outgoing& message, AgentId to, bool is_thin_for_all);
+  void add_to_batch(const Outgoing& message, AgentId to, const BatchZone& zone, SegmentBatch& batch);
+
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
   TcpSocket* open(Agent& from, AgentId key, const TcpPath& path, Time now);
@@ -178,6 +198,12 @@ class TcpTransport final : private ConnectionsView {
   TcpMetrics& counters() { return metrics_.tcp ? *metrics_.tcp : metrics_.tcp.emplace(); }
   /// When the agent can next put bytes on its link.
   Time sending_time(const Agent& from) { return std::max(now_, network_.endpoint(from.id).written_at); }
+  /// Records how long one of a message's copies has waited for its sender's link, which it enters at `start`. The
+  /// figures count no wait beyond `stop_at`.
+  void note_wait(Agent& from, std::uint32_t copies, Time sent, Time start) const {
+    from.sending.waited += (start - sent) / copies;
+    from.copies_waited.add(std::min(start, simulation_.ending.stop_at()) - sent);
+  }
   bool is_local(const Agent& agent, AgentId other) const {
     return simulation_.topology.destinations[index(other)].host == agent.host;
   }
@@ -189,6 +215,8 @@ class TcpTransport final : private ConnectionsView {
   const std::uint32_t agents_ = simulation_.scenario.roster.size();
   Time now_;
   AgentId viewer_{};
+  std::vector<SegmentBatch>* batches_ = nullptr;  ///< It is null if the executor takes no batches.
+  std::vector<BatchZone> batch_zones_;            ///< The index is the zone.
 };
 
 }  // namespace conclave
