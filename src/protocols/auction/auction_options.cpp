@@ -392,53 +392,63 @@ constexpr const char* kRecordsHelp =
     "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
     "`per_bidder` by default";
 
+namespace {
+
+/// Returns the options that govern a call for bids, its awards and their repetition.
+Params<AuctioneerOptions> call_and_award_params() {
+  using Self = AuctioneerOptions;
+  return Params<Self>()
+      .add("bidders", &Self::bidders, "the group that is asked for bids, or a list of groups")
+      .add("mechanism", &Self::mechanism, "the rule that chooses winners and payments")
+      .add("scoring", &Self::scoring,
+           "the rule that combines a bid's measures into one score; by default quasi_linear if the mechanism needs "
+           "it")
+      .only_if("the mechanism chooses by score", chooses_by_score)
+      .add("criteria", &Self::criteria,
+           "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
+      .add("scales", &Self::scales, "the `most` of the criteria that state none, also of those of a task")
+      .derived()
+      .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
+      .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
+      .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
+      .derived()
+      .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})
+      .derived()
+      .only_if("close_early is not false")
+      .add("close_early", &Self::close_early, kCloseEarlyHelp)
+      .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
+      .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
+      .add("answer_within", &Self::answer_within, kAnswerWithinHelp, {.least = Duration(1)})
+      .derived()
+      .add("reawards", &Self::reawards,
+           "further attempts at a task after the first: awards to the next bidder, or new calls for bids")
+      .add("recalls", &Self::recalls,
+           "further auctions for a task that has used up `reawards`. By default 16, or 0 if `reawards` is set")
+      .derived()
+      .add("busy_retries", &Self::busy_retries,
+           "further auctions for a task that bidders declined because other auctions had reserved their capacity")
+      .add("busy_wait", &Self::busy_wait,
+           "time for which a task waits for busy bidders in any case, also for those that work. In `auctioned` by "
+           "default 24h, unless `busy_retries` is set")
+      .derived()
+      .add("data_within", &Self::data_within, kDataWithinHelp, {.least = Duration(1)})
+      .derived()
+      .add("call_again", &Self::call_again,
+           "delay before a task is offered in a new auction after a failure; doubled each time for a task without "
+           "`due`",
+           {.least = Duration(1)})
+      .add("grace", &Self::grace,
+           "time that a result may arrive after its contract has ended. By default at least twice the one-way "
+           "delay, including queueing behind another auction")
+      .derived();
+}
+
+}  // namespace
+
 const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
   static const auto table =
-      Params<Self>()
-          .add("bidders", &Self::bidders, "the group that is asked for bids, or a list of groups")
-          .add("mechanism", &Self::mechanism, "the rule that chooses winners and payments")
-          .add("scoring", &Self::scoring,
-               "the rule that combines a bid's measures into one score; by default quasi_linear if the mechanism needs "
-               "it")
-          .only_if("the mechanism chooses by score", chooses_by_score)
-          .add("criteria", &Self::criteria,
-               "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
-          .add("scales", &Self::scales, "the `most` of the criteria that state none, also of those of a task")
-          .derived()
-          .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
-          .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
-          .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
-          .derived()
-          .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})
-          .derived()
-          .only_if("close_early is not false")
-          .add("close_early", &Self::close_early, kCloseEarlyHelp)
-          .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
-          .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
-          .add("answer_within", &Self::answer_within, kAnswerWithinHelp, {.least = Duration(1)})
-          .derived()
-          .add("reawards", &Self::reawards,
-               "further attempts at a task after the first: awards to the next bidder, or new calls for bids")
-          .add("recalls", &Self::recalls,
-               "further auctions for a task that has used up `reawards`. By default 16, or 0 if `reawards` is set")
-          .derived()
-          .add("busy_retries", &Self::busy_retries,
-               "further auctions for a task that bidders declined because other auctions had reserved their capacity")
-          .add("busy_wait", &Self::busy_wait,
-               "time for which a task waits for busy bidders in any case, also for those that work. In `auctioned` by "
-               "default 24h, unless `busy_retries` is set")
-          .derived()
-          .add("data_within", &Self::data_within, kDataWithinHelp, {.least = Duration(1)})
-          .derived()
-          .add("call_again", &Self::call_again,
-               "delay before a task is offered in a new auction after a failure; doubled each time for a task without "
-               "`due`",
-               {.least = Duration(1)})
-          .add("grace", &Self::grace,
-               "time that a result may arrive after its contract has ended. By default at least twice the one-way "
-               "delay, including queueing behind another auction")
-          .derived()
+      call_and_award_params()
           .add("tolerance", &Self::tolerance, "amount by which delivered quality may be below the promised quality")
           .add("risk_aversion", &Self::risk_aversion, kRiskAversionHelp)
           .derived()

@@ -59,41 +59,47 @@ std::uint32_t tree_depth(std::uint32_t members, std::uint32_t children) {
   return depth;
 }
 
+/// Returns the options of the mesh and of its heartbeat.
+Params<GossipSubOptions> mesh_params() {
+  using Self = GossipSubOptions;
+  return dissemination_params<Self>()
+      .add("d", &Self::d, "target number of mesh peers (D)", {.most = kMeshDegreeMax})
+      .derived()
+      .add("d_low", &Self::d_low, "graft up to `d` if the mesh is smaller. If not set, at most 2/3 of `d`",
+           {.most = kMeshDegreeMax})
+      .derived()
+      .add("d_high", &Self::d_high, "prune down to `d` if the mesh is larger. If not set, at least 3/2 of `d`",
+           {.most = 2 * kMeshDegreeMax})
+      .derived()
+      .add("d_out", &Self::d_out,
+           "minimum number of mesh peers that this peer dialled. If not set, below `d_low` and at most half of `d`",
+           {.most = kMeshDegreeMax / 2})
+      .derived()
+      .add("d_lazy", &Self::d_lazy, "minimum number of peers that get each IHAVE. If not set, `d`, and at least 1")
+      .derived()
+      .only_if("mcache_gossip exceeds 0")
+      .add("gossip_factor", &Self::gossip_factor, "share of the peers outside the mesh that get each IHAVE")
+      .only_if("mcache_gossip exceeds 0")
+      .add("heartbeat", &Self::heartbeat,
+           "interval of mesh maintenance and IHAVE. If not set, at least the estimated time to serve an IWANT "
+           "behind `d` other copies",
+           {.least = std::chrono::milliseconds(1)})
+      .derived()
+      .add("mcache_len", &Self::mcache_len, "heartbeats for which a message is served",
+           {.least = 1, .most = kCacheHeartbeatsMax})
+      .derived()
+      .add("mcache_gossip", &Self::mcache_gossip, "heartbeats for which a message is advertised; 0 disables IHAVE",
+           {.most = kCacheHeartbeatsMax})
+      .derived()
+      .add("prune_backoff", &Self::prune_backoff, "time for which a pruned link is not grafted again");
+}
+
 }  // namespace
 
 const ParamTable& GossipSubOptions::params() {
   using Self = GossipSubOptions;
   static const auto table =
-      dissemination_params<Self>()
-          .add("d", &Self::d, "target number of mesh peers (D)", {.most = kMeshDegreeMax})
-          .derived()
-          .add("d_low", &Self::d_low, "graft up to `d` if the mesh is smaller. If not set, at most 2/3 of `d`",
-               {.most = kMeshDegreeMax})
-          .derived()
-          .add("d_high", &Self::d_high, "prune down to `d` if the mesh is larger. If not set, at least 3/2 of `d`",
-               {.most = 2 * kMeshDegreeMax})
-          .derived()
-          .add("d_out", &Self::d_out,
-               "minimum number of mesh peers that this peer dialled. If not set, below `d_low` and at most half of `d`",
-               {.most = kMeshDegreeMax / 2})
-          .derived()
-          .add("d_lazy", &Self::d_lazy, "minimum number of peers that get each IHAVE. If not set, `d`, and at least 1")
-          .derived()
-          .only_if("mcache_gossip exceeds 0")
-          .add("gossip_factor", &Self::gossip_factor, "share of the peers outside the mesh that get each IHAVE")
-          .only_if("mcache_gossip exceeds 0")
-          .add("heartbeat", &Self::heartbeat,
-               "interval of mesh maintenance and IHAVE. If not set, at least the estimated time to serve an IWANT "
-               "behind `d` other copies",
-               {.least = std::chrono::milliseconds(1)})
-          .derived()
-          .add("mcache_len", &Self::mcache_len, "heartbeats for which a message is served",
-               {.least = 1, .most = kCacheHeartbeatsMax})
-          .derived()
-          .add("mcache_gossip", &Self::mcache_gossip, "heartbeats for which a message is advertised; 0 disables IHAVE",
-               {.most = kCacheHeartbeatsMax})
-          .derived()
-          .add("prune_backoff", &Self::prune_backoff, "time for which a pruned link is not grafted again")
+      mesh_params()
           .add("flood_publish", &Self::flood_publish, "the origin sends to all its neighbours, not only to its mesh")
           .add("flood_bandwidth", &Self::flood_bandwidth,
                "the origin sends only as many copies as this bandwidth carries in one heartbeat, but always to its "
