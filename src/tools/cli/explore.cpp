@@ -241,8 +241,8 @@ void print_earlier_schedules(const SearchState& state) {
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing, checks,
                untested] = result;
-  fmt::print("{} schedules in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
-             state.schedules, search_s, state.single, kDeviationsMax);
+  fmt::print("{} in {:.1f} s: {} from a list of single deviations, the others with up to {}\n",
+             counted(state.schedules, "schedule"), search_s, state.single, kDeviationsMax);
   print_earlier_schedules(state);
   if (!found && state.all_single)
     fmt::print(

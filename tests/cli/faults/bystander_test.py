@@ -278,7 +278,7 @@ class BuiltInProtocols(BystanderTest):
                             [{"deadlock": {"quiet": "1s"}}], [fault("crash", "replica", at="0s")])
         auction = [group("auctioneer", 1, "auctioneer", workload={"requests": 25, "every": "200ms"}), group("bidder", 2, "bidder")]
         for bystander, agents in (("none", []), ("auction", auction), ("cluster", second_cluster(50))):
-            self.assert_violations(extended(document, agents), {"deadlock": "requests are open"}, bystander)
+            self.assert_violations(extended(document, agents), {"deadlock": "request is open"}, bystander)
 
 
 class ExternalPrograms(BystanderTest):

@@ -216,7 +216,7 @@ class MovementTest(CliTest):
     def test_coverage_excuses_the_range_but_not_loss_and_shrinking_keeps_the_range(self):
         peers = group("gossip_peer", 4, {"at": [[0, 0], [9, 0], [18, 0], [99, 0]]}, layers=["flood"], messages=1)
         result = self.simulate(peers, radio={"within": 10}, checks=["coverage"])
-        self.assertIn("1 receipts excused", result["checks"][0]["detail"])
+        self.assertIn("1 receipt excused", result["checks"][0]["detail"])
         self.assertEqual(0.5, result["outcome"]["movement"]["connected_pairs"])
         self.simulate(peers, radio={"within": 10}, checks=["coverage"], code=1, faults=[{"behaviour": "silent", "agents": "a[1]"}])
         # Without the range, a[2] would hear a[0], and the loss would cause nothing.
