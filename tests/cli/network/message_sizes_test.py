@@ -178,6 +178,48 @@ class Shares(MessageSizes):
         self.assertAlmostEqual(small.size * 8000 / 3, small.took_ns, delta=1)
 
 
+class Cuts(MessageSizes):
+    def uploads(self, start: str) -> Json:
+        """Agents 2 and 4 begin long uploads to agent 0, and agent 6 sends 100 kB to it at `start`."""
+        loads = {agent: ({"to": "a0"}, {"requests": 1, "payload": "10MB", "start": "0s"}) for agent in (2, 4)}
+        loads[6] = {"to": "a0"}, {"requests": 1, "payload": "100kB", "start": start}
+        return Network("star", 7, random.Random(1)).scenario(loads)
+
+    def test_a_body_that_is_cut_leaves_the_link_of_its_receiver(self) -> None:
+        partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": "20ms", "until": "100s"}
+        elsewhere = {"link": "partition", "between": ["a1", "a0"], "from": "10ms", "until": "100s"}
+        outage = {"at": "20ms", "until": "21ms"}
+        cases = {
+            "a partition": {"faults": [partition]},
+            "one that ends before the last packet": {"faults": [{**partition, "until": "21ms"}]},
+            "one after another that spares the bodies": {"faults": [elsewhere, partition]},
+            "one for each sender": {"faults": [{**partition, "between": ["a2", "a0"]},
+                                               {**partition, "between": ["a4", "a0"], "from": "25ms"}]},
+            "one for most messages": {"faults": [{**partition, "probability": "99%"}]},
+            "one beside a delay": {"faults": [partition, {"link": "slow", "by": "5ms", "senders": ["a2", "a4"]}]},
+            "outages at the senders": {"outages": [{"link": f"host-{host}.link", **outage} for host in (2, 4)]},
+            "an outage at the receiver": {"outages": [{"link": "host-0.link", **outage}]}}
+
+        for name, cut in cases.items():
+            with self.subTest(name):
+                scenario = {**self.uploads("30ms"), **cut}
+                self.assertEqual([(6, 80 * (100_000 + HEADER_BYTES))],
+                                 [(copy.sender, copy.took_ns) for copy in self.deliveries(scenario)])
+                runs = [self.simulate({**scenario, "executor": executor}, "--no-trace", "--threads", threads)
+                        for executor, threads in (("exact", 1), ("windowed", 1), ("windowed", 2))]
+                self.assertEqual(1, len({run["fingerprint"] for run in runs}))
+
+    def test_a_body_has_its_share_until_it_is_cut(self) -> None:
+        partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": "20ms", "until": "100s"}
+        [copy] = self.deliveries({**self.uploads("8ms"), "faults": [partition]})
+        self.assertAlmostEqual(80 * copy.size + 12_000_000 * 2 / 3, copy.took_ns, delta=2 * 80 * PACKET_BYTES)
+
+    def test_a_partition_spares_the_bodies_that_have_left_their_senders(self) -> None:
+        partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": f"{80 * (10**7 + HEADER_BYTES)}ns"}
+        scenario = self.uploads("900ms")
+        self.assertEqual(self.deliveries(scenario), self.deliveries({**scenario, "faults": [{**partition, "until": "100s"}]}))
+
+
 class Order(MessageSizes):
     def test_a_large_message_stays_behind_a_packet_at_a_slower_receiver(self) -> None:
         self.write("sizes.csv", "time,bytes\n0s,200\n0s,1600\n")

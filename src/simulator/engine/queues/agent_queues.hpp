@@ -42,14 +42,24 @@ struct OutgoingLink {
 
 /// A large message from the arrival of its head until its last packet passes the receiver's link.
 struct IncomingBody {
+  /// What the receiver knows about partitions and link outages that have begun since the head left.
+  enum class Cut : std::uint8_t {
+    unexpected,  ///< No check is scheduled.
+    possible,    ///< A check is scheduled.
+    escaped,     ///< The last packet has come through, though it may be held back.
+    found,       ///< The body has left the link, and `lost` says why.
+  };
+
   Time leaves{};     ///< The time for which the link rules have decided.
   Time began{};      ///< When the link began to carry it.
+  Duration lag{};    ///< The time from `leaves` until its head joined the link.
   Duration delay{};  ///< This field and the next two are those of its Fate.
   Duration gap{};
   std::uint32_t duplicates = 0;
   FairLink::BodyId body = FairLink::kNoBody;  ///< It is set only while the body is open.
   std::uint32_t outage = 0;                   ///< The value of Agent::outage at its beginning.
   std::optional<DropReason> lost{};
+  Cut cut = Cut::unexpected;
 };
 
 struct IncomingPacket {

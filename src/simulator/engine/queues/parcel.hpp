@@ -58,6 +58,7 @@ struct LinkParcel {
     judged,   ///< The link rules have been applied at the receiver.
     ordered,  ///< It is a part that has also waited for the postponed packets of its pair.
     through,  ///< It is a duplicate of a message that has passed the receiver's link.
+    check,    ///< It reminds the receiver to ask whether a body was cut before `left`.
   };
 
   CopyId id;

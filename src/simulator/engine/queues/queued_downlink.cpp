@@ -52,6 +52,14 @@ void QueuedTransport::begin_body(Agent& to, const MessagePart& head, std::uint32
   serve_downlink(to);
 }
 
+/// Takes an open body off the link. Its message is dropped when the last packet comes.
+void QueuedTransport::cut_body(Agent& to, IncomingBody& incoming, DropReason reason) {
+  incoming.cut = IncomingBody::Cut::found;
+  incoming.lost = reason;
+  open_downlink(to, now_).link.withdraw(std::exchange(incoming.body, FairLink::kNoBody));
+  serve_downlink(to);
+}
+
 void QueuedTransport::end_body(Agent& to, const PartArrival& last, IncomingBody& incoming) {
   const WholeMessage& message = last.part.message;
   const std::uint64_t bytes = message.last_packet_bytes();

@@ -1,7 +1,8 @@
 // Parcels and parts at their receiver: the link rules, the outages and the distances that affect them.
 //
 // The link rules decide about a large message at its head. Its other parts get the same delay, and its last packet can
-// only meet a partition or an outage that has begun since.
+// only meet a partition or an outage that has begun since. Such a cut must free the receiver's link at once, so the
+// receiver checks an open body whenever one may have reached it.
 
 #include <algorithm>
 #include <utility>
@@ -17,6 +18,7 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
     return driver_.hand_over(to, {parcel.id, parcel.body}, lost);
   }
 
+  if (parcel.stage == LinkParcel::Stage::check) return on_check(to, parcel);
   if (!parcel.part) return on_packet(to, std::move(parcel));
   on_part(to,
           {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost, parcel.stage});
@@ -119,6 +121,7 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
   if (judges_ && !message.is_transfer && arrival.stage == Stage::travelling) {
     if (part.is_head()) judge_head(to, arrival, *incoming);
     if (part.is_last_packet()) arrival.lost = judge_last_packet(to, arrival, *incoming);
+    if (part.is_last_packet() && !arrival.lost && !incoming->lost) incoming->cut = IncomingBody::Cut::escaped;
     const bool is_over = part.is_last_packet() ? arrival.lost == DropReason::host_off : incoming->lost.has_value();
     if (incoming->delay > Duration::zero() && !is_over) return hold_back(to, arrival, incoming->delay, Stage::judged);
   }
@@ -128,13 +131,16 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
 
   if (part.is_head()) {
     if (!to.running) incoming->lost = DropReason::host_off;
-    if (!incoming->lost) begin_body(to, part, slot);
-    return;
+    if (incoming->lost) return;
+    incoming->lag = now_ - incoming->leaves;
+    expect_cut(to, part, *incoming);
+    return begin_body(to, part, slot);
   }
 
   const bool has_missed_bits = !to.running || incoming->outage != to.outage;
   if (!part.is_last_packet()) {
     if (has_missed_bits || incoming->body == FairLink::kNoBody) return;
+    expect_cut(to, part, *incoming);
     open_downlink(to, now_).link.revise(incoming->body, std::min(now_ + part.lasts, kFarFuture), part.bytes_left);
     return serve_downlink(to);
   }
@@ -168,9 +174,10 @@ std::optional<DropReason> QueuedTransport::judge_last_packet(const Agent& to, co
   const TimeWindow leaving{incoming.leaves, std::max(last.left, incoming.leaves)};
   Envelope envelope = message.id.envelope(to.id, leaving.from, leaving.until);
 
+  const bool is_lost_at_head = incoming.lost && incoming.cut != IncomingBody::Cut::found;
   std::optional<DropReason> by_rule = incoming.lost;
-  if (!by_rule && network.link_faults.any()) by_rule = network.link_faults.interruption(*message.body, envelope);
-  if (incoming.lost || !by_rule) envelope.left = envelope.leaves;
+  if (!is_lost_at_head) by_rule = network.link_faults.interruption(*message.body, envelope);
+  if (is_lost_at_head || !by_rule) envelope.left = envelope.leaves;
   if (network.logs_departure(simulation_.meters, envelope.departs, envelope.left, by_rule.has_value()))
     network.departures.add(envelope);
 
@@ -190,6 +197,45 @@ void QueuedTransport::hold_back(const Agent& to, const PartArrival& arrival, Dur
                 .position = delay,
                 .stage = stage,
                 .lost = arrival.lost});
+}
+
+/// Schedules the first check of a body, unless it will end long before the next cut. A body that takes twice as long as
+/// its estimate gets a revision.
+void QueuedTransport::expect_cut(const Agent& to, const MessagePart& estimate, IncomingBody& incoming) {
+  const WholeMessage& message = estimate.message;
+  if (cut_times_.empty() || message.is_transfer || incoming.cut != IncomingBody::Cut::unexpected) return;
+
+  const auto next = std::ranges::upper_bound(cut_times_, incoming.leaves);
+  if (next != cut_times_.end() && (*next + incoming.lag - now_) / 2 <= estimate.lasts)
+    post_check(to, {message.id, message.body}, *next, incoming);
+}
+
+/// The check comes just after a last packet that has left by the time of the cut would have come.
+void QueuedTransport::post_check(const Agent& to, const Carried& message, Time cut, IncomingBody& incoming) {
+  const Duration way = incoming.lag + simulation_.topology.destinations[index(to.id)].down.of(kPacketBytes);
+  incoming.cut = IncomingBody::Cut::possible;
+  driver_.post({.id = message.id.with_copy(MessagePart::kHead),
+                .body = message.body,
+                .to = to.id,
+                .left = cut + Duration(1),
+                .position = std::max(way, now_ - cut),
+                .stage = LinkParcel::Stage::check});
+}
+
+void QueuedTransport::on_check(Agent& to, const LinkParcel& check) {
+  IncomingBody* incoming = queues_of(to).incoming.bodies.find(IncomingLink::key_of(check.id));
+  if (!incoming || incoming->cut != IncomingBody::Cut::possible) return;
+  if (incoming->body == FairLink::kNoBody || !to.running || incoming->outage != to.outage) return;
+
+  const Time leaves = incoming->leaves, cut = check.left - Duration(1);
+  std::optional<DropReason> lost =
+      loss(simulation_.topology, simulation_.agents[check.id.from], to, {check.id.departed, leaves, leaves, cut});
+  if (!lost)
+    lost = simulation_.network.link_faults.interruption(*check.body, check.id.envelope(to.id, leaves, check.left));
+  if (lost) return cut_body(to, *incoming, *lost);
+
+  if (const auto next = std::ranges::upper_bound(cut_times_, cut); next != cut_times_.end())
+    post_check(to, {check.id, check.body}, *next, *incoming);
 }
 
 }  // namespace conclave

@@ -2,10 +2,29 @@
 
 #include <algorithm>
 #include <memory>
+#include <vector>
 
 #include "simulator/engine/agents/agent_process.hpp"
 
 namespace conclave {
+
+namespace {
+
+std::vector<Time> cut_times_of(const Simulation& simulation) {
+  const Scenario& scenario = simulation.scenario;
+  std::vector<Time> times;
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.from > kStartOfRun && fault.rule.make({scenario.roster, Stream(scenario.seed, "link")})->interrupts())
+      times.push_back(fault.from);
+  for (const auto& [link, outages] : simulation.topology.outages.links)
+    for (const Outage& outage : outages) times.push_back(outage.from);
+
+  std::erase_if(times, [](Time time) { return time >= kFarFuture; });
+  std::ranges::sort(times);
+  return times;
+}
+
+}  // namespace
 
 void prepare_queues(Simulation& simulation) {
   Network& network = simulation.network;
@@ -31,8 +50,8 @@ QueuedTransport::QueuedTransport(Simulation& simulation, QueueDriver& driver, Me
       driver_(driver),
       metrics_(metrics),
       crossings_(crossings),
-      judges_(simulation.network.link_faults.any() || simulation.topology.outages.any() ||
-              simulation.network.mobility) {}
+      judges_(simulation.network.link_faults.any() || simulation.topology.outages.any() || simulation.network.mobility),
+      cut_times_(cut_times_of(simulation)) {}
 
 QueueEntry QueuedTransport::store(LinkParcel&& parcel) {
   QueueEntry entry = arrival_entry(parcel);

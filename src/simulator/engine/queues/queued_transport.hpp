@@ -152,11 +152,15 @@ class QueuedTransport {
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;
   std::optional<DropReason> judge_last_packet(const Agent& to, const PartArrival& last, const IncomingBody& incoming);
   void hold_back(const Agent& to, const PartArrival& arrival, Duration delay, LinkParcel::Stage stage);
+  void expect_cut(const Agent& to, const MessagePart& estimate, IncomingBody& incoming);
+  void post_check(const Agent& to, const Carried& message, Time cut, IncomingBody& incoming);
+  void on_check(Agent& to, const LinkParcel& check);
 
   // queued_downlink.cpp
   IncomingLink& open_downlink(Agent& to, Time at);
   void note_busy_period(Agent& to);
   void begin_body(Agent& to, const MessagePart& head, std::uint32_t slot);
+  void cut_body(Agent& to, IncomingBody& incoming, DropReason reason);
   void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
   void withdraw_body(Agent& to, const CopyId& id);
   Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after, Time first_bit);
@@ -172,6 +176,8 @@ class QueuedTransport {
   Metrics& metrics_;
   TrunkCrossings& crossings_;
   const bool judges_;  ///< True if a rule, an outage or a distance can affect a message.
+  /// When partitions and link outages begin, in ascending order.
+  const std::vector<Time> cut_times_;
   Time now_{};
   ParcelStore parcels_;
   std::map<std::pair<AgentId, Time>, FaultSources> coming_crashes_;
