@@ -96,7 +96,7 @@ std::pair<Duration, Duration> own_link_waits(const Simulation& simulation, const
   const Time end = simulation.ending.last_instant();
   WideNanoseconds unsent = 0, unreceived = 0;
   if (const AgentQueues* queues = queues_if_any(network, agent)) {
-    for (const Bundle& bundle : queues->outgoing.bundles.slots())
+    for (const CopyBundle& bundle : queues->outgoing.bundles.slots())
       unsent += WideNanoseconds{std::max(end - bundle.message.id.departed, Duration::zero()).count()} * bundle.copies;
     for (const IncomingPacket& packet : queues->incoming.waiting.slots())
       if (packet.body) unreceived += std::max(end - packet.unhindered, Duration::zero()).count();

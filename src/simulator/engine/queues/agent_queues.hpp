@@ -15,7 +15,7 @@
 namespace conclave {
 
 /// The copies of a message for pairs that have the same tag. They begin and end together.
-struct Bundle {
+struct CopyBundle {
   WholeMessage message{};
   Recipients to = Recipients::one(kNobody);  ///< The agents of the sender's host among them get no copy.
   std::uint32_t copies = 0;                  ///< The copies that have not left.
@@ -30,10 +30,10 @@ struct Bundle {
 struct OutgoingLink {
   Time due = kNever;  ///< The time of the event that serves the link next.
   /// The messages of steps that have not ended yet, in the order of sending.
-  Fifo<Bundle> written;
+  Fifo<CopyBundle> written;
   FairLink link;
-  SlotList<Bundle> bundles;    ///< The items of the link.
-  std::vector<PairTags> tags;  ///< The index is the priority.
+  SlotList<CopyBundle> bundles;  ///< The items of the link.
+  std::vector<PairTags> tags;    ///< The index is the priority.
   std::uint32_t transfers = 0;
   Time drained_at{};  ///< An estimate of when the messages in both lists will have left.
 

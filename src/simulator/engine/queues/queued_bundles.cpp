@@ -27,7 +27,7 @@ Recipients recipients_of(AgentRange range) {
 
 /// Calls visit(receiver) for each copy of a bundle that has not left.
 template <class Visit>
-void each_unsent_copy(const Topology& topology, const Bundle& bundle, const Visit& visit) {
+void each_unsent_copy(const Topology& topology, const CopyBundle& bundle, const Visit& visit) {
   const std::uint32_t host = topology.destinations[index(bundle.message.id.from)].host;
   for (std::uint32_t position = bundle.position; position < listed_receivers(bundle.to); position++)
     if (const AgentId to = receiver_at(bundle.to, position); topology.destinations[index(to)].host != host) visit(to);
@@ -38,7 +38,7 @@ bool has_receiver(const Recipients& to, AgentId id) {
 }
 
 /// A trunk without a queue counts a body with its last packet. This counts one that ends without that packet.
-void count_unfinished_body(const Simulation& simulation, const FairLink& link, const Bundle& bundle, Time until,
+void count_unfinished_body(const Simulation& simulation, const FairLink& link, const CopyBundle& bundle, Time until,
                            TrunkCrossings& crossings) {
   if (bundle.began >= until || !bundle.message.has_body()) return;
   const std::uint64_t all = bundle.message.bytes - kPacketBytes;
@@ -56,7 +56,7 @@ void count_unfinished_body(const Simulation& simulation, const FairLink& link, c
 void count_unfinished_bodies(const Simulation& simulation, Time until, TrunkCrossings& crossings) {
   for (const std::shared_ptr<AgentQueues>& queues : simulation.network.agent_queues) {
     if (!queues) continue;
-    for (const Bundle& bundle : queues->outgoing.bundles.slots())
+    for (const CopyBundle& bundle : queues->outgoing.bundles.slots())
       count_unfinished_body(simulation, queues->outgoing.link, bundle, until, crossings);
   }
 }
@@ -78,9 +78,9 @@ void QueuedTransport::write(Agent& from, const Departure& departure, std::uint8_
   OutgoingLink& outgoing = queues_of(from).outgoing;
   const std::uint32_t copies = remote_copies(from, departure.to);
   const Time begins = std::max({departure.id.departed, from.uplink_free, outgoing.drained_at});
-  Bundle message{.message = {departure.id, departure.body, departure.bytes, nullptr, priority},
-                 .to = departure.to,
-                 .all_copies = departure.to.count(from.id)};
+  CopyBundle message{.message = {departure.id, departure.body, departure.bytes, nullptr, priority},
+                     .to = departure.to,
+                     .all_copies = departure.to.count(from.id)};
 
   // The copies stay apart if each has a distance, or a backlog that the sender wants to know.
   const bool is_narrow = simulation_.topology.routes.narrow(from.host);
@@ -123,7 +123,7 @@ std::uint64_t QueuedTransport::unsent_bytes(Time now, const Agent& from, std::op
   const OutgoingLink& outgoing = queues->outgoing;
 
   std::uint64_t bytes = 0;
-  outgoing.written.each([&](const Bundle& message) {
+  outgoing.written.each([&](const CopyBundle& message) {
     if (!to) {
       bytes += message.message.bytes * remote_copies(from, message.to);
     } else if (has_receiver(message.to, *to) && !is_local(from, *to)) {
@@ -132,7 +132,7 @@ std::uint64_t QueuedTransport::unsent_bytes(Time now, const Agent& from, std::op
   });
 
   if (!to) {
-    for (const Bundle& bundle : outgoing.bundles.slots())
+    for (const CopyBundle& bundle : outgoing.bundles.slots())
       if (bundle.is_in_tags) bytes += bundle.message.bytes * bundle.copies;
   } else if (!outgoing.link.idle() && !is_local(from, *to)) {
     for (std::uint8_t priority = 0; priority < outgoing.tags.size(); priority++)
@@ -168,7 +168,7 @@ void QueuedTransport::on_sending(Agent& from) {
 }
 
 /// Divides a message into bundles by the tags of its pairs.
-void QueuedTransport::add_to_link(Agent& from, Bundle&& message) {
+void QueuedTransport::add_to_link(Agent& from, CopyBundle&& message) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
   FairLink& link = outgoing.link;
   if (link.idle()) {
@@ -188,7 +188,7 @@ void QueuedTransport::add_to_link(Agent& from, Bundle&& message) {
   PairTags& tags = outgoing.tags[priority];
   message.is_in_tags = true;
   const auto add_run = [&](PairTags::Run run) {
-    Bundle bundle = message;
+    CopyBundle bundle = message;
     bundle.to = recipients_of({AgentId{run.first}, run.end - run.first});
     run.tag = add_bundle(from, std::move(bundle), run.tag);
     tags.set(run);
@@ -214,14 +214,14 @@ void QueuedTransport::add_to_link(Agent& from, Bundle&& message) {
 }
 
 /// Returns the next tag of the bundle's pairs.
-FairLink::Tag QueuedTransport::add_bundle(Agent& from, Bundle&& added, FairLink::Tag after) {
+FairLink::Tag QueuedTransport::add_bundle(Agent& from, CopyBundle&& added, FairLink::Tag after) {
   added.copies = remote_copies(from, added.to);
   if (added.copies == 0) return after;
 
   OutgoingLink& outgoing = queues_of(from).outgoing;
   FairLink& link = outgoing.link;
   const std::uint32_t slot = outgoing.bundles.add(std::move(added));
-  Bundle& bundle = outgoing.bundles[slot];
+  CopyBundle& bundle = outgoing.bundles[slot];
   const WholeMessage& message = bundle.message;
 
   bundle.tag = after;
@@ -250,7 +250,7 @@ FairLink::Tag QueuedTransport::add_bundle(Agent& from, Bundle&& added, FairLink:
 
 void QueuedTransport::send_estimate(Agent& from, const FairLink::Estimate& estimate) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
-  Bundle& bundle = outgoing.bundles[estimate.item];
+  CopyBundle& bundle = outgoing.bundles[estimate.item];
   const WholeMessage& message = bundle.message;
   if (estimate.revision == 0) bundle.began = now_;
   if (outgoing.transfers > 0 && !message.is_transfer && estimate.is_slowed)
@@ -265,7 +265,7 @@ void QueuedTransport::send_estimate(Agent& from, const FairLink::Estimate& estim
 }
 
 /// Chooses the receivers whose packets leave in one turn. That is all of them, unless something could come between.
-Recipients QueuedTransport::next_receivers(const Agent& from, Bundle& bundle) const {
+Recipients QueuedTransport::next_receivers(const Agent& from, CopyBundle& bundle) const {
   const std::uint64_t bytes = bundle.message.last_packet_bytes();
   const std::uint32_t listed = listed_receivers(bundle.to), first = bundle.position;
   std::uint32_t count = listed - first;
@@ -283,7 +283,7 @@ Recipients QueuedTransport::next_receivers(const Agent& from, Bundle& bundle) co
 /// Returns true if the bundle has left.
 bool QueuedTransport::send_due_packets(Agent& from, std::uint32_t slot) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
-  Bundle& bundle = outgoing.bundles[slot];
+  CopyBundle& bundle = outgoing.bundles[slot];
   const WholeMessage& message = bundle.message;
   const Recipients to = next_receivers(from, bundle);
   const std::uint32_t copies = remote_copies(from, to);
@@ -319,7 +319,8 @@ bool QueuedTransport::send_due_packets(Agent& from, std::uint32_t slot) {
 }
 
 /// The parts depart now, so the way of packets counts only their waits for each other.
-void QueuedTransport::send_last_packets(Agent& from, const Bundle& bundle, const Recipients& to, std::uint32_t copies) {
+void QueuedTransport::send_last_packets(Agent& from, const CopyBundle& bundle, const Recipients& to,
+                                        std::uint32_t copies) {
   const WholeMessage& message = bundle.message;
   const Time began = std::min(bundle.began, now_);
   const std::uint64_t bytes = message.last_packet_bytes();
@@ -345,8 +346,8 @@ void QueuedTransport::send_last_packets(Agent& from, const Bundle& bundle, const
 // Stops.
 
 /// Removes the bundles of the messages that the function selects, and returns them.
-std::vector<Bundle> QueuedTransport::take_bundles(Agent& from,
-                                                  const std::function<bool(const WholeMessage&)>& is_taken) {
+std::vector<CopyBundle> QueuedTransport::take_bundles(Agent& from,
+                                                      const std::function<bool(const WholeMessage&)>& is_taken) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
   FairLink& link = outgoing.link;
   if (!link.idle()) link.advance(now_);
@@ -360,7 +361,7 @@ std::vector<Bundle> QueuedTransport::take_bundles(Agent& from,
 
   link.remove_packets_if(is_taken_at);
   link.remove_bodies_if([&](FairLink::BodyId, std::uint32_t slot) { return is_taken_at(slot); });
-  std::vector<Bundle> taken;
+  std::vector<CopyBundle> taken;
   for (const std::uint32_t slot : slots) {
     if (outgoing.bundles[slot].message.is_transfer) outgoing.transfers--;
     taken.push_back(std::move(outgoing.bundles[slot]));
@@ -368,7 +369,7 @@ std::vector<Bundle> QueuedTransport::take_bundles(Agent& from,
   }
   if (!taken.empty()) from.uplink_free = std::max(from.uplink_free, now_);
 
-  std::exchange(outgoing.written, {}).each([&](const Bundle& message) {
+  std::exchange(outgoing.written, {}).each([&](const CopyBundle& message) {
     if (is_taken(message.message)) {
       taken.push_back(message);
     } else {
@@ -387,7 +388,7 @@ void QueuedTransport::report_unsent(LinkParcel&& rest, const std::optional<Fault
   driver_.post(std::move(rest));
 }
 
-void QueuedTransport::lose_bundle(Agent& from, const Bundle& bundle, const std::optional<FaultSources>& crash) {
+void QueuedTransport::lose_bundle(Agent& from, const CopyBundle& bundle, const std::optional<FaultSources>& crash) {
   const WholeMessage& message = bundle.message;
   const Time began = std::min(bundle.began, now_);
   Duration waited = now_ - message.id.departed;
@@ -434,7 +435,7 @@ void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std
   const auto is_lost = [messages](const WholeMessage& message) {
     return !message.is_transfer && message.id.number < messages;
   };
-  for (const Bundle& bundle : take_bundles(from, is_lost)) lose_bundle(from, bundle, crash);
+  for (const CopyBundle& bundle : take_bundles(from, is_lost)) lose_bundle(from, bundle, crash);
   if (outgoing.bundles.size() == outgoing.transfers) outgoing.tags.clear();
 }
 

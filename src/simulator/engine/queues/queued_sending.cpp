@@ -46,7 +46,7 @@ bool QueuedTransport::queue_if_needed(Time now, Agent& from, const Departure& de
 
 /// `bundle` is null for a message that has not waited. Otherwise its copies for the sender's host have left, and its
 /// backlog is known.
-void QueuedTransport::send_packets(Agent& from, const Departure& departure, const Bundle* bundle) {
+void QueuedTransport::send_packets(Agent& from, const Departure& departure, const CopyBundle* bundle) {
   const bool is_transfer = bundle && bundle->message.is_transfer;
   const bool skips_mates =
       bundle && links_.colocation().most() > 1 && remote_copies(from, departure.to) < departure.to.count(from.id);
@@ -106,7 +106,7 @@ std::shared_ptr<const RadioCopy> QueuedTransport::latest_radio(AgentId to) const
 }
 
 /// The packet or part for one receiver. Without a bundle, it must be the latest transmission.
-LinkParcel QueuedTransport::parcel_of(const Departure& departure, AgentId to, const Bundle* bundle) const {
+LinkParcel QueuedTransport::parcel_of(const Departure& departure, AgentId to, const CopyBundle* bundle) const {
   const MessagePart* part = bundle ? MessagePart::of(*departure.body) : nullptr;
   return {.id = departure.id,
           .body = departure.body,
@@ -196,7 +196,7 @@ void QueuedTransport::reserve_packet(Agent& from, LinkParcel&& packet) {
 }
 
 /// Returns false if the broadcast must travel copy by copy.
-bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure, const Bundle* bundle) {
+bool QueuedTransport::send_in_batches(Agent& from, const Departure& departure, const CopyBundle* bundle) {
   const AgentRange range = departure.to.as_range();
   if (departure.to.as_list() || range.count < kBatchedReceiversMin || links_.classes().empty()) return false;
 

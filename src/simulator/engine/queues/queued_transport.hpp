@@ -118,11 +118,11 @@ class QueuedTransport {
   void launch_locally(Agent& from, const Departure& departure);
   void on_loopback(Agent& from);
   Time expect_slower_link(Agent& from, AgentId to, std::uint64_t bytes, Time begins);
-  void send_packets(Agent& from, const Departure& departure, const Bundle* bundle);
-  LinkParcel parcel_of(const Departure& departure, AgentId to, const Bundle* bundle) const;
+  void send_packets(Agent& from, const Departure& departure, const CopyBundle* bundle);
+  LinkParcel parcel_of(const Departure& departure, AgentId to, const CopyBundle* bundle) const;
   void note_own_wait(Agent& from, Duration waited, std::uint32_t copies, std::uint8_t priority, Time departed) const;
   void reserve_packet(Agent& from, LinkParcel&& packet);
-  bool send_in_batches(Agent& from, const Departure& departure, const Bundle* bundle);
+  bool send_in_batches(Agent& from, const Departure& departure, const CopyBundle* bundle);
   void send_class(Agent& from, const LinkParcel& model, std::span<const AgentId> receivers, bool is_expected);
   void set_out(const Agent& from, LinkParcel&& parcel);
 
@@ -131,15 +131,15 @@ class QueuedTransport {
   void write(Agent& from, const Departure& departure, std::uint8_t priority);
   void wake_sender(Agent& from);
   void on_sending(Agent& from);
-  void add_to_link(Agent& from, Bundle&& message);
-  FairLink::Tag add_bundle(Agent& from, Bundle&& bundle, FairLink::Tag after);
+  void add_to_link(Agent& from, CopyBundle&& message);
+  FairLink::Tag add_bundle(Agent& from, CopyBundle&& bundle, FairLink::Tag after);
   void send_estimate(Agent& from, const FairLink::Estimate& estimate);
-  Recipients next_receivers(const Agent& from, Bundle& bundle) const;
+  Recipients next_receivers(const Agent& from, CopyBundle& bundle) const;
   bool send_due_packets(Agent& from, std::uint32_t slot);
-  void send_last_packets(Agent& from, const Bundle& bundle, const Recipients& to, std::uint32_t copies);
-  std::vector<Bundle> take_bundles(Agent& from, const std::function<bool(const WholeMessage&)>& is_taken);
+  void send_last_packets(Agent& from, const CopyBundle& bundle, const Recipients& to, std::uint32_t copies);
+  std::vector<CopyBundle> take_bundles(Agent& from, const std::function<bool(const WholeMessage&)>& is_taken);
   void report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash);
-  void lose_bundle(Agent& from, const Bundle& bundle, const std::optional<FaultSources>& crash);
+  void lose_bundle(Agent& from, const CopyBundle& bundle, const std::optional<FaultSources>& crash);
   void drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash);
 
   // queued_receiving.cpp
