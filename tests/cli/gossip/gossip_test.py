@@ -325,7 +325,7 @@ class Checker(GossipTest):
     def test_a_run_that_shows_nothing_does_not_pass(self):
         self.assertIn("too late to judge", self.detail(self.ring(stop_at="30ms"), CHECK_FAILED))
         crash = {"behaviour": "crash_recover", "agents": "peer[0]", "at": "1ms", "until": "20s"}
-        self.assertIn("lost with their origin", self.detail(self.ring(crash, check={"within": "10s"}, layer="push"), CHECK_FAILED))
+        self.assertIn("lost with its origin", self.detail(self.ring(crash, check={"within": "10s"}, layer="push"), CHECK_FAILED))
 
 
 if __name__ == "__main__":

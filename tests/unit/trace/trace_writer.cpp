@@ -180,7 +180,7 @@ TEST_CASE("trace: damage is reported with its line") {
   Scratch scratch;
   CHECK(damage(scratch, "1,\"agents\"", "1,\"agents\"") == "no error");
   CHECK(damage(scratch, "\"latency_ns\":0}", "\"latency_ns\":0").starts_with("line 3: damaged: "));
-  CHECK(damage(scratch, "\"from\":2", "\"from\":3") == "line 3: damaged: `from` is 3, but there are 3 agents");
+  CHECK(damage(scratch, "\"from\":2", "\"from\":3") == "line 3: damaged: `from` is 3, but the trace has 3 agents");
   CHECK(damage(scratch, "\"from\":2", "\"form\":2") == "line 3: damaged: `from` is missing");
   CHECK(damage(scratch, "\"message\":7", "\"message\":-7") ==
         "line 3: damaged: `message` should be a whole number, and is -7");

@@ -67,8 +67,7 @@ class ModelLimitsHold final : public Checker {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
     if (judged_ == 0) return {true, "no call was admitted under a limit", 0};
-    return {true, fmt::format("{} admitted within the limits", counted(judged_, "call")),
-            judged_};
+    return {true, fmt::format("{} admitted within the limits", counted(judged_, "call")), judged_};
   }
 
  private:
