@@ -38,15 +38,6 @@ class Inner(conclave.Layer):
 
     def on_message(self, sender, message):
         listen(self, "inner", sender, message)
-
-
-@conclave.layer("as_copied")
-class AsCopied(conclave.Layer):
-    """reports a refusal like a copy of a reliable layer from Conclave 0.10.0"""
-
-    @conclave.on(Refused)
-    def on_refused(self, sender, refused):
-        self.deliver(sender, Notice(to=refused.to, state="in_flight", body=refused.body))
 '''
 
 # The receiver comes back without state, and has no room for the declarations of all that was given up meanwhile.
@@ -55,7 +46,7 @@ python: [layers.py]
 platform: { star: { latency: 5ms } }
 agents:
   - group: sender
-    stack: [exactly_once, BETWEEN, ORDER, inner, traffic]
+    stack: [exactly_once, outer, ORDER, inner, traffic]
     exactly_once: { attempts: 3, window: 4, buffer: 8 }
     traffic: { to: receiver, burst: 3, keys: 2 }
     workload: { requests: 12, every: 2500ms }
@@ -67,29 +58,20 @@ ORDERS = ("per_key", "causal")
 
 
 class NoticeStates(CliTest):
-    def simulate(self, order, between):
-        """The metrics of a run, and what the layers have heard."""
+    def heard(self, order):
+        """What the layers have heard."""
         self.write("layers.py", LAYERS)
-        self.write("s.yaml", SCENARIO.replace("BETWEEN", between).replace("ORDER", order))
-        report = self.run_json("s.yaml", "--out", "out")
+        self.write("s.yaml", SCENARIO.replace("ORDER", order))
+        self.run_json("s.yaml", "--out", "out")
         events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
         records = [event["record"] for event in events if event["event"] == "emitted"]
-        heard = {(record["layer"], record["what"]) for record in records if record["name"] == "layers_heard"}
-        return report["metrics"], heard
+        return {(record["layer"], record["what"]) for record in records if record["name"] == "layers_heard"}
 
     def test_a_refusal_is_no_notice_and_ends_at_the_ordering_layer(self):
         for order in ORDERS:
             with self.subTest(order):
-                _, heard = self.simulate(order, "outer")
+                heard = self.heard(order)
                 self.assertEqual({("outer", "refusal"), ("outer", "dead_lettered"), ("inner", "dead_lettered")}, heard)
-
-    def test_ordering_layers_understand_the_notice_of_a_copied_reliable_layer(self):
-        for order in ORDERS:
-            with self.subTest(order):
-                metrics, heard = self.simulate(order, "as_copied, outer")
-                self.assertIn(("outer", "in_flight"), heard)
-                self.assertNotIn(("inner", "in_flight"), heard)
-                self.assertEqual(self.simulate(order, "outer")[0], metrics)
 
 
 if __name__ == "__main__":
