@@ -44,6 +44,8 @@ OTHER_MEANINGS = {
     "explorer/execution/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",
     "ledgers/auction/reporting.cpp auctioneer": "a field of events",
+    "checkers/auction/auction_epsilon.cpp bidder": "a word of a sentence",
+    "outcomes/auction/auction_ledger.cpp bidder": "a word of a sentence",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
     "outcomes/auction/auction.cpp bidder": "a key of the results",
     "outcomes/consensus/consensus_keys.cpp witness": "a key of the results",
