@@ -223,7 +223,8 @@ void FairLink::pop_packet() {
 }
 
 void FairLink::remove_packets_if(const std::function<bool(std::uint32_t)>& is_removed) {
-  for (std::uint8_t priority = 0; priority <= higher_.size(); priority++) {
+  const auto highest = static_cast<std::uint8_t>(higher_.size());
+  for (std::uint8_t priority = 0; priority <= highest; priority++) {
     Level& of = level(priority);
     const auto removed = static_cast<std::uint32_t>(
         std::erase_if(of.turns, [&](const Turn& turn) { return turn.is_packet() && is_removed(turn.id); }));
@@ -236,7 +237,8 @@ void FairLink::remove_packets_if(const std::function<bool(std::uint32_t)>& is_re
 
 std::vector<std::uint32_t> FairLink::packets() const {
   std::vector<std::uint32_t> items;
-  for (std::uint8_t priority = 0; priority <= higher_.size(); priority++)
+  const auto highest = static_cast<std::uint8_t>(higher_.size());
+  for (std::uint8_t priority = 0; priority <= highest; priority++)
     for (const Turn& turn : level(priority).turns)
       if (turn.is_packet()) items.push_back(turn.id);
   return items;

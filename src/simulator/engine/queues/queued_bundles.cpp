@@ -135,7 +135,8 @@ std::uint64_t QueuedTransport::unsent_bytes(Time now, const Agent& from, std::op
     for (const CopyBundle& bundle : outgoing.bundles.slots())
       if (bundle.is_in_tags) bytes += bundle.message.bytes * bundle.copies;
   } else if (!outgoing.link.idle() && !is_local(from, *to)) {
-    for (std::uint8_t priority = 0; priority < outgoing.tags.size(); priority++)
+    const auto priorities = static_cast<std::uint8_t>(outgoing.tags.size());
+    for (std::uint8_t priority = 0; priority < priorities; priority++)
       bytes += outgoing.link.bytes_until(outgoing.tags[priority].of(index(*to)), priority, now);
   }
   return bytes;
