@@ -122,7 +122,7 @@ void check_derived_end(const Scenario& scenario, const Value& document, Diagnost
   const std::string reason = planned < kNoStopAt ? why_end_is_unknown(scenario) : "the workload outlasts any run";
   if (!reason.empty())
     return diagnostics.error(document.at, "missing key `stop_at`: " + reason,
-                             "the end of the run cannot be derived; add a limit such as `stop_at: 60s`");
+                             "the end of the run cannot be derived; write `stop_at: 60s` or another limit");
 
   const Duration least = planned / OverTimeSection::kStepsMax;
   if (scenario.over_time && scenario.over_time->every < least)

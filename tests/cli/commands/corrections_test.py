@@ -19,6 +19,7 @@ HIERARCHY = HEAD + """
 """
 AUCTION = HIERARCHY.replace("hierarchy_member", "bidder").replace("member", "bidder").replace("job_owner", "auctioneer")
 TRAFFIC = HEAD + "- { group: peer, count: 2, stack: [traffic] }"
+SENDER = TRAFFIC + "\n- { group: sender, stack: [traffic], workload: { requests: 1 } }"
 SWEEP = "scenario: scenarios/consensus/pbft_4.yaml"
 
 # A valid file, the place and the text of a mistake, and a part of the first replacement. `null` removes a key.
@@ -26,14 +27,15 @@ MISTAKES = [
     (CONSENSUS, "network", "loss: 5%", "{link: loss, probability: 5%}` in `faults`"),
     (HIERARCHY, "network", "jitter: 2ms", "`faults: [{link: jitter, mean: 2ms}]` at the top level"),
     (CONSENSUS, "platform.star", "packet_loss: 1%", "link: loss"),
-    (CONSENSUS, "network", "reorder: 10%", "probability: 10%"),
-    (CONSENSUS, "network", "latency: 5ms", "in `platform.star`"),
-    (CONSENSUS, "network", "delay: 5ms", "`latency: 5ms`"),
+    (CONSENSUS, "network", "latency: 5ms", "`latency: 2500us` in `platform.star`"),
+    (CONSENSUS, "", "delay: 4ms", "`latency: 2ms`"),
+    (CONSENSUS, "platform.star", "delay: 4ms", "`latency: 4ms`"),
     (CONSENSUS, "network", "bandwidth: 5Mbps", "5Mbps"),
-    (CONSENSUS, "agents.replica", "crash: 2s", "at: 2s"),
+    (CONSENSUS, "", "crash: { agents: 'replica[2]', at: 2s }", "at: 2s}` in `faults`"),
+    (CONSENSUS, "", "assert: { verdict: pass }", "`expect: {verdict: pass}`"),
+    (CONSENSUS, "agents.client.workload", "request_size: 1kB", "`payload: 1kB`"),
     (CONSENSUS, "agents.replica", "batch: 10", "`pbft: {batch: 10}`"),
-    (CONSENSUS, "agents.replica", "batch_size: 10", "`pbft: {batch: 10}`"),
-    (CONSENSUS, "agents.replica.pbft", "timeout: 3s", "`view_timeout: 3s`"),
+    (CONSENSUS, "agents.replica.pbft", "batch_size: 10", "`batch: 10`"),
     (CONSENSUS, "agents.replica", "protocol: pbft, stack: null", "`stack: [pbft]`"),
     (CONSENSUS, "agents.replica", "stack: pbft", "`stack: [pbft]`"),
     (CONSENSUS, "agents.replica", "heal_at: 5s", "at the top level"),
@@ -52,12 +54,31 @@ MISTAKES = [
     (HIERARCHY, "agents.owner.workload", "tasks: 50", "`job_owner: {job: {tasks: 50}}` in `agents.owner`"),
     (CONSENSUS, "faults[0]", "restart: 20s", "`until: 20s`"),
     (CONSENSUS, "faults[0]", "agents: 25% of replica", ", count: 25%`"),
+    (CONSENSUS, "faults[0]", "agents: replica, fraction: 0.25", "`count: 25%`"),
+    (CONSENSUS, "faults[0]", "agents: replica, share: 1", "`count: 100%`"),
+    (CONSENSUS, "faults[0]", "crash: 2s, behaviour: null, from: null", "`behaviour: crash, at: 2s`"),
+    (HIERARCHY, "agents.owner.job_owner.job", "flops: 100Mf", "`work: 100Mf`"),
     (HIERARCHY, "agents.member.hierarchy_member", "fanout: 3", "`span: 3`"),
     (HIERARCHY, "agents.member", "span: 3", "hierarchy_member: {span: 3}"),
     (AUCTION, "agents.owner", "stack: [second_price]", "auctioneer: {mechanism: second_price}"),
     (AUCTION, "agents.bidder.bidder", "cost: 10", "`cost_least: 10, cost_most: 10`"),
     (TRAFFIC, "agents.peer", "stack: [exactly_once]", "[exactly_once, traffic]"),
+    (TRAFFIC, "agents.peer.traffic", "to: all", "`pattern: all`"),
+    (SENDER, "agents.sender.workload", "to: peer", "`traffic: {to: peer}` in `agents.sender`"),
     (SWEEP, "", "seeds: 3", "`repetitions: 3`"),
+]
+# Any replacement of these would change their meaning.
+WITHOUT_REPLACEMENT = [
+    (HIERARCHY, "agents.owner.workload", "task_duration: 1s"),
+    (HIERARCHY, "agents.owner.workload", "job_duration: 1s"),
+    (HIERARCHY, "agents.owner.job_owner", "flops: 100Mf"),
+    (AUCTION, "agents.owner.auctioneer", "flops: 100Mf"),
+    (CONSENSUS, "agents.client.workload", "warmup_duration: 1s"),
+    (CONSENSUS, "agents.replica", "crash: 2s"),
+    (CONSENSUS, "agents.replica", "loss: 5%"),
+    (CONSENSUS, "", "progress: 5s"),
+    (CONSENSUS, "", "partition: true"),
+    (CONSENSUS, "", "latency: 5ms, platform: { cluster: { racks: 2 } }"),
 ]
 REPLACEMENT = re.compile(r"(?:replace `(\w+)`|or) with (the entry )?`(.*?)`(?: in `(.*)`|( at the top level))?")
 
@@ -101,6 +122,24 @@ class Corrections(CliTest):
                     else:
                         home.update(yaml.safe_load("{" + content + "}"))
                     self.validate(document, OK)
+
+    def test_no_replacement_changes_the_meaning(self):
+        for valid, place, mistake in WITHOUT_REPLACEMENT:
+            with self.subTest(mistake):
+                self.assertNotRegex(self.validate(with_mistake(valid, place, mistake), USAGE), "replace `|did you mean")
+
+    def test_a_latency_between_agents_is_that_of_the_run(self):
+        errors = self.validate(with_mistake(SENDER, "network", "latency: 10ms"), USAGE)
+        self.assertIn("two hosts are two links apart, so each link gets half of 10ms", errors)
+        advised = with_mistake(SENDER, "platform.star", REPLACEMENT.search(errors)[3])
+        at_path(advised, "agents.sender.traffic")["to"] = "peer"
+        self.validate(advised, OK)
+        self.assertAlmostEqual(10, self.run_json("s.yaml")["performance"]["latency_ns"]["mean"] / 1e6, delta=0.1)
+
+    def test_a_proposed_key_is_described(self):
+        for place, mistake, key in (("", "stpo_at: 5s", "stop_at"), ("agents.client", "rate: 5/s", "rate"),
+                                    ("agents.replica", "cpu: 2Gf", "host_speed"), ("faults[0]", "duration: long", "lasts")):
+            self.assertRegex(self.validate(with_mistake(CONSENSUS, place, mistake), USAGE), f"\n +`{key}`: \\w")
 
     def test_one_mistake_is_one_error(self):
         errors = self.validate(with_mistake(HIERARCHY, "agents.owner.workload", "count: 1, requests: null"), USAGE)

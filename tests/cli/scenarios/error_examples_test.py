@@ -59,6 +59,12 @@ GUESSES = (
     (AUCTION.replace("workload:", "auctioneer: { payment: 10 }, workload:"), ["did you mean `mechanism`?"], None),
     (PBFT + 'faults: [{ behaviour: crash, agents: "node[0]", at: 1s, restart: true }]', ["did you mean `until`?"], None),
     ("agents: [{ group: peer, count: 3, stack: [traffic, fifo, exactly_once] }]", ["[exactly_once, fifo, traffic]"], None),
+    (AUCTION.replace("[bidder]", "[contract_net]"), ["`auctioneer: { mechanism: contract_net }`"], None),
+    (PBFT.replace("[pbft]", "[pbft], crash: 2s"), ["an entry of `faults` with `behaviour: crash`"], None),
+    (TEAM.replace("OPTION", "") + 'faults: [{ behaviour: crash, agents: "member[manager]", at: 1s }]',
+     ["`conclave table RUN assignments`"], []),
+    (PBFT + 'faults: [{ link: slow, by: 5ms, agents: "node[leader]" }]', ["add a time, such as `from: 2s`"], None),
+    ("agents: [{ group: node, count: 3, stack: [raft] }]", ["`stop_at: 60s`"], None),
     (AUCTION + "swarm: true", [], ["of: buyer"]),
     (AUCTION + "checks: [{ auction_holders: 5s }]", [], None),
     (AUCTION.replace("requests: 3", "requests: 3, qqqq: 1"), [], ["workload: {requests: 3}"]),
@@ -121,6 +127,16 @@ class ErrorExamples(CliTest):
         self.assertEqual(1, len(examples_in(self.errors(self.write("s.yaml", PBFT + "crypto: { qqqq: 1, zzzz: 2 }\n")))))
         for mistake in ("stop_at: soon", "network: { transport: pigeon }"):
             self.assertEqual([], examples_in(self.errors(self.write("s.yaml", PBFT + mistake))))
+
+    def test_a_stack_names_only_what_exists(self):
+        errors = self.errors(self.write("s.yaml", "agents: [{ group: member, stack: [hierarchy], qqqq: 1 }]"))
+        self.assertNotIn("hierarchy", re.search("expected one of: .*", errors)[0])
+
+        self.write("ring.py", "import conclave\n\nclass Ring(conclave.Agent):\n    pass\n")
+        ring = self.write("s.yaml", "python: [ring.py]\nagents: [{ group: node, stack: [ring] }]\nstop_at: 1s")
+        decorator, = re.findall("register no protocol; write `(.*)` above", self.errors(ring))
+        self.write("ring.py", f"import conclave\n\n{decorator}\nclass Ring(conclave.Agent):\n    pass\n")
+        self.expect(OK, self.conclave("validate", ring))
 
     def test_a_list_of_regions_is_one_error(self):
         self.assertEqual(1, self.errors(self.write("s.yaml", PBFT + "platform: { regions: [a, b] }")).count("error:"))

@@ -93,7 +93,7 @@ TEST_CASE("who leads must be known before the run") {
     CHECK_MESSAGE(loaded.errors.find(why) != std::string::npos, loaded.errors);
   };
   const std::string fault = R"({ behaviour: silent, agents: "replica[leader]" })";
-  refused("stack: [pbft]", fault, "`when` must say which");
+  refused("stack: [pbft]", fault, "the fault must say when it applies");
   refused("stack: [pbft]", R"({ link: loss, agents: "replica[leader]", probability: 1%, when: { view: 2.. } })",
           "`when` must say which");
   refused("stack: [raft]", R"({ link: partition, between: ["replica[leader]", client], when: { view: 1 } })",

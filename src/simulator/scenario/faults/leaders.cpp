@@ -192,6 +192,11 @@ class LeaderExpansion {
     return all;
   }
   void report(std::string_view key) const {
+    if (!entry_.find("when"))
+      return draft_.diagnostics.error(
+          entry_.at, fmt::format("the leader changes with the {}, so the fault must say when it applies", key),
+          fmt::format("add a time, such as `{}: 2s`; or write `when: {{ {}: 2..5 }}`", time_key(), key));
+
     draft_.diagnostics.error(
         place_of(entry_, "when"),
         fmt::format("the leader changes with the {}: `when` must say which, {} at most", key, kMomentsMax),
@@ -200,9 +205,9 @@ class LeaderExpansion {
 
   /// This form works for every protocol and every fault.
   std::string time_remedy() const {
-    return fmt::format("select only `[leader]` and give a time instead of `when`, such as `{}: 2s`",
-                       entry_.find("link") ? "from" : "at");
+    return fmt::format("select only `[leader]` and give a time instead of `when`, such as `{}: 2s`", time_key());
   }
+  const char* time_key() const { return entry_.find("link") ? "from" : "at"; }
 
   /// Returns a name for the original entry, such as `replica[leader] in faults[2]`.
   std::string name_of_whole(std::size_t position) const {

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/group_rules.hpp"
 #include "core/host/clock_options.hpp"
 #include "core/options/scenario_defaults.hpp"
-#include "simulator/scenario/groups/stack_components.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/files/job_file.hpp"
 #include "simulator/scenario/groups/access_link.hpp"
@@ -19,6 +19,7 @@
 #include "simulator/scenario/groups/host_speed.hpp"
 #include "simulator/scenario/groups/per_agent.hpp"
 #include "simulator/scenario/groups/program_group.hpp"
+#include "simulator/scenario/groups/stack_components.hpp"
 #include "simulator/scenario/groups/stack_rules.hpp"
 #include "simulator/scenario/groups/stake_section.hpp"
 #include "simulator/scenario/python/python_application.hpp"
@@ -53,10 +54,10 @@ GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
   GroupSection::params().read(keys, &group, diagnostics);
 
   std::vector<std::string> known = declared;
-  known.insert(known.end(), group.stack.begin(), group.stack.end());
+  std::ranges::copy_if(group.stack, std::back_inserter(known), is_component);
   known.insert(known.end(), kProgramKeys.begin(), kProgramKeys.end());
   for (const Value::Entry& key : entry.entries) {
-    if (contains(known, key.key)) continue;
+    if (contains(known, key.key) || contains(group.stack, key.key)) continue;
     if (is_component(key.key)) {
       if (group.stack.empty()) continue;  // that is the error
       diagnostics.error(key.at, fmt::format("`{}` is not in the stack of this group", key.key),
@@ -77,22 +78,48 @@ std::string missing_protocol_hint(const std::string& layer) {
   return hint;
 }
 
-/// Why `name` cannot stand at its place in a stack.
-void report_misfit(const std::string& name, Location at, bool last, Diagnostics& diagnostics) {
-  if (BehaviourCatalog::has(name))
-    return diagnostics.error(at, fmt::format("`{}` is a behaviour", name), "behaviours are named in `faults`");
+/// Says where a scenario names a component that is neither a protocol nor a layer.
+std::string place_of_component(const ComponentInfo& component) {
+  if (component.kind == BehaviourKind::kName) return "behaviours are named in `faults`";
+  for (const ComponentInfo& owner : all_components())
+    if (owner.kind == ProtocolKind::kName && contains(owner.params->names(), component.kind))
+      return fmt::format("write `{0}: {{ {1}: {2} }}` in a group with `stack: [{0}]`", owner.name, component.kind,
+                         component.name);
+  return fmt::format("`conclave explain {}` shows where it belongs", component.name);
+}
+
+/// Returns a line for a scenario whose Python files may define the name without registering it, or else nothing.
+std::string unregistered_hint(const std::string& name, const Draft& draft) {
+  const auto is_own = [](const ComponentInfo& each) {
+    return !each.built_in && (each.kind == ProtocolKind::kName || each.kind == LayerKind::kName);
+  };
+  if (!draft.document.find("python") || std::ranges::any_of(all_components(), is_own)) return {};
+  return fmt::format("the files of `python` register no protocol; write `@conclave.protocol(\"{}\")` above its class\n",
+                     name);
+}
+
+/// Reports why the name cannot stand at its place in a stack.
+void report_misfit(const std::string& name, Location at, bool last, Draft& draft) {
+  Diagnostics& diagnostics = draft.diagnostics;
   if (last && LayerCatalog::has(name))
     return diagnostics.error(at, fmt::format("the stack ends with the layer `{}`", name), missing_protocol_hint(name));
   if (!last && ProtocolCatalog::has(name))
     return diagnostics.error(at, fmt::format("the protocol `{}` is not the last of the stack", name),
                              "a stack is layers, outermost first, and then one protocol");
+
+  const std::string unregistered = last ? unregistered_hint(name, draft) : "";
   if (is_family_name(name))
-    return diagnostics.error(
-        at, fmt::format("`{}` is a family, not a protocol or layer", name),
-        fmt::format("`conclave new scenario {}` writes a scenario with the groups that it needs", name));
+    return diagnostics.error(at, fmt::format("`{}` is a family, not a protocol or layer", name),
+                             fmt::format("{}`conclave new scenario {}` writes a scenario with the groups that it needs",
+                                         unregistered, name));
+  for (const ComponentInfo& other : all_components())
+    if (other.name == name && other.kind != OutcomeKind::kName)
+      return diagnostics.error(at, fmt::format("`{}` is a {}", name, other.kind),
+                               unregistered + place_of_component(other));
+
   const std::string kind(last ? ProtocolKind::kName : LayerKind::kName);
   diagnostics.error(at, fmt::format("unknown {} `{}`", kind, name),
-                    component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
+                    unregistered + component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
 }
 
 /// Drops the errors of a check that has read a malformed component's options, because they may only follow from it.
@@ -133,7 +160,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     } else if (!last && LayerCatalog::has(name)) {
       group.layers.push_back(configure<LayerCatalog>(draft, name, given, element.at, check));
     } else {
-      report_misfit(name, element.at, last, draft.diagnostics);
+      report_misfit(name, element.at, last, draft);
     }
     if (draft.diagnostics.count() > errors_before) draft.malformed_components.emplace(group.name, name);
     seen.push_back(name);

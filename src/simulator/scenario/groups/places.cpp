@@ -22,7 +22,7 @@ void check_random_waypoints(const GroupPlaces& places, std::uint32_t agents, Loc
     return draft.diagnostics.error(at, "random waypoints need an `area` and a `speed`");
   if (!draft.document.find("stop_at"))
     return draft.diagnostics.error(at, "missing key `stop_at`: random waypoints have no end",
-                                   "add a limit such as `stop_at: 60s`");
+                                   "write `stop_at: 60s` or another limit");
 
   const double mean_leg_s = std::max(places.area->x, places.area->y) / 3 / places.speed + seconds(places.pause);
   if (const double legs = agents * seconds(draft.section.stop_at) / mean_leg_s; legs > kRandomWaypointsMax)

@@ -53,11 +53,13 @@ std::vector<std::string> group_names(const Roster& roster) {
 /// Lists all forms of a selection, for the written group if there is one.
 std::string selector_hint(std::string_view written, const Roster& roster) {
   const Group* group = roster.find(written.substr(0, written.find('[')));
+  const bool names_rank = written.ends_with("[manager]") || written.ends_with("[worker]");
+  const char* ranks = "\nranks are assigned during a run; `conclave table RUN assignments` lists who has held them";
   return fmt::format(
       "expected such as `{0}`, `{0}[0]`, `{0}[0..2]`, or a list of these\n"
       "a fault can also have `{0}[leader]` with a time or with `when`, `{0}[next_leader]` with `when`,\n"
-      "`{0}[stake < 1/3]` or `{0}[rest]`; `count: 1` beside `agents` chooses one of them at random",
-      group ? group->name : "replica");
+      "`{0}[stake < 1/3]` or `{0}[rest]`; `count: 1` beside `agents` chooses one of them at random{1}",
+      group ? group->name : "replica", names_rank ? ranks : "");
 }
 
 std::optional<AgentRange> select_term(const Value& written, const Roster& roster, Diagnostics& diagnostics) {

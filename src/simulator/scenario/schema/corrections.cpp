@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/units.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/faults/fault_period.hpp"
 #include "simulator/scenario/schema/component_hint.hpp"
@@ -16,9 +17,10 @@ namespace conclave {
 
 namespace {
 
-/// A key, and the words that other tools have for it.
+/// A key or a fault, and the words that other tools have for it. The synonym of a key counts only in that key's map.
 constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"agents", "agent groups nodes node target targets group who"},
+    {"batch", "batch_size"},
     {"between", "groups sides partitions"},
     {"by", "delay latency"},
     {"checks", "check checkers properties invariants assert"},
@@ -26,19 +28,23 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"duration", "for lasts length time"},
     {"election_timeout", "view_timeout"},
     {"every", "interval period"},
+    {"expect", "assert expected"},
     {"faults", "failures"},
     {"first_leader", "leader primary"},
     {"from", "start begin time"},
     {"group", "name role"},
+    {"heartbeat", "heartbeat_interval"},
     {"host_speed", "speed speeds cpu flops"},
     {"hosts", "nodes count size"},
     {"lasts", "duration for length"},
     {"latency", "delay lag"},
+    {"loss", "packet_loss"},
     {"mechanism", "payment pricing auction"},
     {"parameters", "params vary"},
-    {"payload", "size bytes message_size"},
+    {"payload", "size bytes message_size request_size payload_size"},
     {"platform", "topology"},
     {"probability", "p rate chance percent"},
+    {"probe_interval", "interval"},
     {"repetitions", "seeds runs repeat repeats replications trials"},
     {"requests", "count messages jobs auctions operations"},
     {"span", "fanout fan_out branching"},
@@ -47,6 +53,7 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"tasks", "count"},
     {"title", "name description"},
     {"until", "to end stop heal heal_at recover recover_at restart restart_at"},
+    {"work", "flops"},
     {"workload", "load work"}};
 
 /// These keys describe the section in which they stand, so in another section they mean something else.
@@ -59,16 +66,27 @@ bool has_whole_word(std::string_view words, std::string_view word, char separato
          std::string::npos;
 }
 
-enum class KeyLikeness : std::uint8_t { equal, synonym, part, none };
+bool is_synonym(std::string_view written, std::string_view declared) {
+  return std::ranges::any_of(kKeySynonyms, [&](const auto& known) {
+    return known.first == declared && has_whole_word(known.second, written, ' ');
+  });
+}
 
-KeyLikeness key_likeness(std::string_view written, std::string_view declared) {
-  if (written == declared) return KeyLikeness::equal;
-  for (const auto& [key, synonyms] : kKeySynonyms)
-    if (key == declared && has_whole_word(synonyms, written, ' ')) return KeyLikeness::synonym;
+/// Returns the value for a synonym of the entry's key. A key that names a share gives a plain number its scale.
+Value value_for_synonym(const Value::Entry& entry) {
+  Factor number;
+  if (!has_whole_word("fraction share percent", entry.key, ' ') || parse(entry.value.text, number)) return entry.value;
+  if (entry.key == "percent") return Value::scalar(entry.value.text + "%");
+  return Value::scalar(fmt::format("{:g}%", 100 * number.value()));
+}
 
-  constexpr std::size_t kPartLeast = 4;
-  const bool is_part = has_whole_word(written, declared, '_') || has_whole_word(declared, written, '_');
-  return is_part && std::min(written.size(), declared.size()) >= kPartLeast ? KeyLikeness::part : KeyLikeness::none;
+std::string meaning_in(const ParamTable& table, std::string_view key) {
+  const auto param = std::ranges::find(table.params(), key, &ParamTable::Param::name);
+  return param == table.params().end() ? "" : key_meaning(*param);
+}
+
+std::string component_meaning(const ComponentInfo& component) {
+  return fmt::format("`{}`: {}", component.name, component.summary);
 }
 
 Value map_with_entry(std::string_view key, Value value) {
@@ -82,43 +100,13 @@ const ComponentInfo* written_protocol(const Value& group) {
   return stack && !stack->items.empty() ? find_component(ProtocolKind::kName, stack->items.back().text) : nullptr;
 }
 
-/// Entries of `faults` for `NAME: value`: with the value as the options, as one option, or else as in the example.
-std::vector<Value> fault_entries_for(const ComponentInfo& fault, const Value& value, const std::string& victims) {
-  Value base = map_with_entry(fault.kind, Value::scalar(std::string(fault.name)));
-  std::vector<std::string> keys;
-  for (const ParamTable::Param& param : fault.params->params())
-    if (param.required) keys.push_back(param.name);
-  if (keys.empty()) keys = {"probability", "between", "agents", "at", "count"};
-  if (fault.kind == BehaviourKind::kName) base.set("agents", Value::scalar(victims));
-
-  std::vector<Value> entries;
-  if (value.is_map()) {
-    entries.push_back(base);
-    for (const Value::Entry& option : value.entries) entries.back().set(option.key, option.value);
-  } else {
-    for (const std::string& key : keys) entries.emplace_back(base).set(key, value);
-  }
-
-  Diagnostics ignored;
-  const std::optional<Value> example = parse_yaml(fault.example, ignored);
-  if (!example || example->items.empty()) return entries;
-  for (const Value::Entry& option : example->items.front().entries)
-    if (!base.find(option.key)) base.set(option.key, option.key == "agents" ? Value::scalar(victims) : option.value);
-  entries.emplace_back(base).set("probability", value);
-  entries.push_back(base);
-  return entries;
-}
-
 class KeyCorrector {
  public:
   KeyCorrector(const Value& document, const ValuePath& mistake, const std::vector<KeyHome>& homes)
       : document_(document),
         homes_(homes),
         here_(mistake.begin(), mistake.end() - 1),
-        entry_(value_at_path(document, here_).entries[mistake.back()]) {
-    for (const KeyHome& home : homes)
-      if (is_here(home)) is_misspelt_ = is_misspelt_ || !nearest(entry_.key, home.table->names()).empty();
-  }
+        entry_(value_at_path(document, here_).entries[mistake.back()]) {}
 
   std::vector<Correction> all() {
     if (homes_.front().table == &ScenarioSection::params())
@@ -129,9 +117,9 @@ class KeyCorrector {
   }
 
  private:
-  // Each section that must be added raises a rank by 1, and so does each further guess at a fault's options.
-  static constexpr std::size_t kRenamed = 0, kLinkFault = 10, kMovedNear = 30, kPartlyEqualHere = 35, kSynonymNear = 40,
-                               kBehaviour = 50, kMovedFar = 70, kPartlyEqual = 80, kCheck = 90;
+  // Each section that must be added raises a rank by 1, and so does each further option that a fault's value may be.
+  static constexpr std::size_t kRenamed = 0, kLinkFault = 10, kMovedNear = 30, kBehaviour = 50, kMovedFar = 70,
+                               kCheck = 90;
 
   bool is_here(const KeyHome& home) const { return home.written == here_ && home.missing.empty(); }
   bool is_inside(std::string_view list) const { return here_.size() > 1 && document_.entries[here_[0]].key == list; }
@@ -147,45 +135,63 @@ class KeyCorrector {
     return std::ranges::mismatch(fault, path).in1 == fault.end();
   }
 
-  void propose_item(const std::string& list, const Value& item, std::size_t rank) {
+  void propose_item(const std::string& list, const Value& item, std::size_t rank, const std::string& meaning) {
     const auto written = std::ranges::find(document_.entries, list, &Value::Entry::key);
     if (written == document_.entries.end())
-      found_.push_back({{}, "", map_with_entry(list, Value::list({item})), rank});
+      found_.push_back({{}, "", map_with_entry(list, Value::list({item})), rank, meaning});
     else if (written->value.is_list())
-      found_.push_back({{static_cast<std::size_t>(written - document_.entries.begin())}, list, item, rank});
+      found_.push_back({{static_cast<std::size_t>(written - document_.entries.begin())}, list, item, rank, meaning});
   }
 
   void propose_component(const ComponentInfo& component) {
     if (component.kind == LinkKind::kName || component.kind == BehaviourKind::kName) propose_fault(component);
+
+    const bool has_options = entry_.value.is_map();
     if (component.kind == CheckerKind::kName && component.name == entry_.key && !is_inside("checks") &&
-        stays_in_fault({}))
-      propose_item("checks",
-                   entry_.value.is_map() ? map_with_entry(entry_.key, entry_.value) : Value::scalar(entry_.key),
-                   kCheck);
+        stays_in_fault({}) && (has_options || entry_.value.text == "true"))
+      propose_item("checks", has_options ? map_with_entry(entry_.key, entry_.value) : Value::scalar(entry_.key), kCheck,
+                   component_meaning(component));
   }
 
+  /// Proposes the fault that the entry names, with the written value as its options or as one of them.
   void propose_fault(const ComponentInfo& fault) {
     const Value& map = value_at_path(document_, here_);
     const bool is_unnamed_fault =
         is_inside("faults") && here_.size() == 2 && !map.find(LinkKind::kName) && !map.find(BehaviourKind::kName);
-    const bool is_value = entry_.value.text == fault.name, is_key = entry_.key == fault.name;
-    if (is_unnamed_fault && is_value) return found_.push_back({here_, "", map_with_entry(fault.kind, entry_.value)});
-    if (!is_key && (is_misspelt_ || !(is_value || has_whole_word(entry_.key, fault.name, '_')))) return;
+    const Value named = map_with_entry(fault.kind, Value::scalar(std::string(fault.name)));
+    if (is_unnamed_fault && entry_.value.text == fault.name)
+      found_.push_back({here_, "", named, kRenamed, component_meaning(fault)});
 
-    const Value* own = is_inside("agents") ? value_at_path(document_, item_around(here_)).find("group") : nullptr;
-    const std::vector<std::string> groups = own ? std::vector{own->text} : written_group_names(document_);
-    if (groups.empty()) return;
+    // Within a group or another fault, the entry is about fewer agents than a new fault would be.
+    const bool is_named = entry_.key == fault.name || is_synonym(entry_.key, fault.name);
+    if (!is_named || !(is_unnamed_fault || item_around(here_).empty())) return;
 
-    std::size_t rank = fault.kind == LinkKind::kName && (is_key || !own) ? kLinkFault : kBehaviour;
-    for (Value& item : fault_entries_for(fault, is_value ? Value::map() : entry_.value, groups.front() + "[0]")) {
-      if (item.find("count") && !entry_.value.find("agents")) item.set("agents", Value::scalar(groups.front()));
-      if (is_unnamed_fault) {
-        std::erase_if(item.entries, [&](const Value::Entry& option) { return map.find(option.key) != nullptr; });
-        found_.push_back({here_, "", item, rank++});
-      } else {
-        propose_item("faults", item, rank++);
-      }
+    std::size_t rank = fault.kind == LinkKind::kName ? kLinkFault : kBehaviour;
+    for (const Value& options : fault_options_for(fault)) {
+      Value item = named;
+      for (const Value::Entry& option : options.entries) item.set(option.key, option.value);
+
+      std::string meaning = entry_.value.is_map() ? "" : meaning_in(*fault.params, options.entries.front().key);
+      if (meaning.empty()) meaning = component_meaning(fault);
+      const auto is_written = [&](const Value::Entry& option) { return map.find(option.key) != nullptr; };
+      if (!is_unnamed_fault)
+        propose_item("faults", item, rank++, meaning);
+      else if (std::ranges::none_of(options.entries, is_written))
+        found_.push_back({here_, "", item, rank++, meaning});
     }
+  }
+
+  /// Returns the maps of options that the entry's value can stand for.
+  std::vector<Value> fault_options_for(const ComponentInfo& fault) const {
+    if (entry_.value.is_map()) return {entry_.value};
+
+    std::vector<Value> maps;
+    for (const ParamTable::Param& param : fault.params->params())
+      if (param.required) maps.push_back(map_with_entry(param.name, entry_.value));
+    if (maps.empty())
+      for (const char* key : {"probability", "between", "agents", "at"})
+        maps.push_back(map_with_entry(key, entry_.value));
+    return maps;
   }
 
   /// Whether the entry would still describe the same thing in that home.
@@ -202,7 +208,10 @@ class KeyCorrector {
   }
 
   void propose_keys(const KeyHome& home) {
+    const bool is_latency = entry_.key == "latency" || is_synonym(entry_.key, "latency");
+    if (is_latency && !is_here(home)) return propose_link_latency(home);
     if (!keeps_meaning(home) || !stays_in_fault(home.written)) return;
+
     const Value& map = value_at_path(document_, home.written);
     const bool is_near = item_around(home.written) == item_around(here_);
     // An option of one check says nothing about another one, or about a group.
@@ -219,46 +228,50 @@ class KeyCorrector {
 
     const std::string least = entry_.key + "_least", most = entry_.key + "_most";
     if (is_here(home) && std::ranges::count(keys, least) > 0 && !map.find(least) && !map.find(most)) {
-      found_.push_back({here_, "", map_with_entry(least, entry_.value), kRenamed});
+      found_.push_back({here_, "", map_with_entry(least, entry_.value), kRenamed, meaning_in(*home.table, least)});
       found_.back().content.set(most, entry_.value);
     }
 
     for (const std::string& key : keys) {
-      const KeyLikeness likeness = key_likeness(entry_.key, key);
       const bool is_free = !home.missing.empty() || !map.find(key);
       // An option of a group or a fault that is written in both places was meant as two different things.
-      if (likeness == KeyLikeness::equal && !is_here(home) && (is_free || item_around(here_).empty()))
-        propose_key(home, key, is_near ? kMovedNear : kMovedFar);
-      else if (likeness == KeyLikeness::synonym && is_free && is_here(home))
-        propose_key(home, key, kRenamed);
-      else if (likeness == KeyLikeness::part && is_free && is_here(home) && !is_misspelt_)
-        propose_key(home, key, kPartlyEqualHere);
-      else if (likeness != KeyLikeness::none && is_free && is_near && !is_misspelt_)
-        propose_key(home, key, likeness == KeyLikeness::synonym ? kSynonymNear : kPartlyEqual);
+      if (key == entry_.key && !is_here(home) && (is_free || item_around(here_).empty()))
+        propose_key(home, key, entry_.value, is_near ? kMovedNear : kMovedFar);
+      else if (is_here(home) && is_free && is_synonym(entry_.key, key))
+        propose_key(home, key, value_for_synonym(entry_), kRenamed);
     }
   }
 
-  void propose_key(const KeyHome& home, const std::string& key, std::size_t rank) {
+  /// A latency outside the platform's section is one between agents. Only a star has the same one for all pairs.
+  void propose_link_latency(const KeyHome& home) {
+    Duration between{};
+    if (home.table != &StarPlatform::params() || !item_around(here_).empty() || parse(entry_.value.text, between))
+      return;
+
+    propose_key(home, "latency", Value::scalar(text(between / 2)), kMovedNear);
+    found_.back().meaning += fmt::format(", so each link gets half of {}", text(between));
+  }
+
+  void propose_key(const KeyHome& home, const std::string& key, const Value& value, std::size_t rank) {
     const ComponentInfo* protocol = written_protocol(value_at_path(document_, home.written));
     const std::string& outermost = home.missing.empty() ? key : home.missing.front();
     if (outermost == "workload" && protocol && protocol->built_in && protocol->traits.reads.find(outermost) == key.npos)
       return;
 
     const auto param = std::ranges::find(home.table->params(), key, &ParamTable::Param::name);
-    const bool needs_list =
-        param != home.table->params().end() && param->type.starts_with("list") && !entry_.value.is_list();
+    const bool needs_list = param != home.table->params().end() && param->type.starts_with("list") && !value.is_list();
     if (needs_list && !is_here(home)) return;
 
-    Value content = map_with_entry(key, needs_list ? Value::list({entry_.value}) : entry_.value);
+    Value content = map_with_entry(key, needs_list ? Value::list({value}) : value);
     for (std::size_t i = home.missing.size(); i-- > 0;) content = map_with_entry(home.missing[i], content);
-    found_.push_back({home.written, home.name, std::move(content), rank + home.missing.size()});
+    found_.push_back(
+        {home.written, home.name, std::move(content), rank + home.missing.size(), meaning_in(*home.table, key)});
   }
 
   const Value& document_;
   const std::vector<KeyHome>& homes_;
   const ValuePath here_;
   const Value::Entry& entry_;
-  bool is_misspelt_ = false;  ///< a key of its own map is near, so loose guesses would distract
   std::vector<Correction> found_;
 };
 
@@ -280,15 +293,16 @@ std::vector<Correction> stack_corrections(const ValuePath& group, const Value::E
   for (const ComponentInfo& protocol : all_components()) {
     if (protocol.kind != ProtocolKind::kName) continue;
     const Value replaced = entry_with_name(stack, word, protocol.name);
-    if (has_whole_word(protocol.name, word.text, '_')) found.push_back({group, "", replaced});
+    const std::string meaning = component_meaning(protocol);
+    if (has_whole_word(protocol.name, word.text, '_')) found.push_back({group, "", replaced, 0, meaning});
     for (const ComponentInfo& named : all_components()) {
       if (named.name != word.text || named.family != protocol.family) continue;
       if (named.kind == LayerKind::kName) {
         Value longer = stack.value;
         longer.items.push_back(Value::scalar(std::string(protocol.name)));
-        found.push_back({group, "", map_with_entry(stack.key, longer)});
+        found.push_back({group, "", map_with_entry(stack.key, longer), 0, meaning});
       } else if (std::ranges::count(protocol.params->names(), named.kind) > 0) {
-        found.push_back({group, "", replaced});
+        found.push_back({group, "", replaced, 0, component_meaning(named)});
         found.back().content.set(std::string(protocol.name), map_with_entry(named.kind, word));
       }
     }
@@ -306,6 +320,10 @@ std::string selector_meant_by(const std::string& word, const std::string& group)
 }
 
 }  // namespace
+
+std::string key_meaning(const ParamTable::Param& key) {
+  return fmt::format("`{}`: {}", key.name, key.meaning.substr(0, key.meaning.find(". ")));
+}
 
 std::vector<std::string> written_group_names(const Value& document) {
   std::vector<std::string> names, clients;
@@ -333,7 +351,8 @@ std::vector<Correction> key_corrections(const Value& document, const ValuePath& 
   return KeyCorrector(document, mistake, homes).all();
 }
 
-std::vector<Correction> value_corrections(const Value& document, const ValuePath& mistake, const Value& word) {
+std::vector<Correction> value_corrections(const Value& document, const ValuePath& mistake, const Value& word,
+                                          const std::vector<KeyHome>& homes) {
   const ValuePath here(mistake.begin(), mistake.end() - 1);
   const Value::Entry& entry = value_at_path(document, here).entries[mistake.back()];
   if (entry.key == "stack" && entry.value.is_list()) return stack_corrections(here, entry, word);
@@ -346,12 +365,22 @@ std::vector<Correction> value_corrections(const Value& document, const ValuePath
     return {{here, "", share}};
   }
 
+  // The word may be a choice of another key of its map.
   std::vector<Correction> found;
+  for (const KeyHome& home : homes) {
+    if (home.written != here || !home.missing.empty() || !entry.value.is_scalar()) continue;
+    for (const ParamTable::Param& other : home.table->params())
+      if (other.schema.starts_with(R"({"enum")") && other.schema.find('"' + word.text + '"') != std::string::npos &&
+          !value_at_path(document, here).find(other.name))
+        found.push_back({here, "", map_with_entry(other.name, word), 0, key_meaning(other)});
+  }
+
   const bool is_amount =
       entry.key == "agents" && entry.value.is_scalar() && !word.text.empty() && is_digit(word.text[0]);
   for (const std::string& group : written_group_names(document)) {
     if (is_amount) {
-      found.push_back({here, "", entry_with_name(entry, word, group), found.size()});
+      found.push_back(
+          {here, "", entry_with_name(entry, word, group), found.size(), meaning_in(FaultSection::params(), "count")});
       found.back().content.set("count", word);
     }
 

@@ -88,12 +88,17 @@ std::string foreign_option_remedy(const std::string& key, const Value& map, std:
   return written ? other_components_remedy(key, *written) : "";
 }
 
-/// Returns the remedy for a key that has another name in its own map, although its value does not suit that.
+/// Returns the remedy for a key that has other names in its own map, although its value suits none of them.
 std::string synonym_remedy(const std::vector<Correction>& corrections, const Value::Entry& entry,
                            const ValuePath& map) {
-  if (corrections.empty() || corrections.front().rank > 0 || corrections.front().target != map) return {};
-  const std::string& key = corrections.front().content.entries.front().key;
-  return fmt::format("did you mean `{}`? It needs another value than {}", key, entry.value.describe());
+  std::string remedy;
+  for (const Correction& synonym : corrections) {
+    if (synonym.rank > 0 || synonym.target != map) break;
+    const std::string question = fmt::format("did you mean `{}`? It needs another value than {}",
+                                             synonym.content.entries.front().key, entry.value.describe());
+    remedy = stacked_hints(remedy, stacked_hints(question, synonym.meaning));
+  }
+  return remedy;
 }
 
 /// The near key `seed` would load, but give one run instead of many.
@@ -156,35 +161,60 @@ class RemedySearch {
       const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
       if (!slip.empty()) return stacked_hints(slip, error.hint);
       const std::vector<Correction> corrections = key_corrections(document_, path, homes_);
-      std::string correction = accepted(error, path, corrections);
       const ValuePath here(path.begin(), path.end() - 1);
-      const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
-      if (!correction.empty()) return correction;
+      const std::string own_keys = own_keys_hint(error, entry.key, here);
+      if (std::string correction = accepted(error, path, corrections, own_keys); !correction.empty()) return correction;
 
+      const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
       std::string remedy = is_key_of_fault ? repetition_remedy(entry, map) : "";
       if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
       if (remedy.empty()) remedy = synonym_remedy(corrections, entry, here);
-      return remedy.empty() ? remedy : stacked_hints(remedy, error.hint);
+      if (remedy.empty() && !is_key_of_fault && own_keys == error.hint) remedy = fault_remedy(entry.key);
+      return stacked_hints(remedy, own_keys);
     }
 
     // The loader does not know the keys of a fault without a name, so it rejects the whole entry.
     if (map.at == error.at && path.size() == 3 && document_.entries[path[0]].key == "faults" &&
         !map.find(LinkKind::kName) && !map.find(BehaviourKind::kName))
-      return accepted(error, path, key_corrections(document_, path, homes_));
+      return accepted(error, path, key_corrections(document_, path, homes_), error.hint);
 
     std::string hint;
     const auto correct = [&](const Value& word) {
       if (hint.empty() && word.is_scalar() && word.at == error.at)
-        hint = accepted(error, path, value_corrections(document_, path, word));
+        hint = accepted(error, path, value_corrections(document_, path, word, homes_), error.hint);
     };
     correct(entry.value);
     std::ranges::for_each(entry.value.items, correct);
 
     // Other errors at a key count too, such as for a component's name, which is a key only of a group that has it in
     // its stack.
-    if (hint.empty() && entry.at == error.at && error.at.line > 0 && map.at != error.at)
-      hint = accepted(error, path, key_corrections(document_, path, homes_));
-    return hint;
+    if (!hint.empty() || entry.at != error.at || error.at.line == 0 || map.at == error.at) return hint;
+    hint = accepted(error, path, key_corrections(document_, path, homes_), error.hint);
+    return hint.empty() && map.find("stack") ? stacked_hints(fault_remedy(entry.key), error.hint) : hint;
+  }
+
+  /// Returns the loader's hint for an unknown key, with the meaning of the near key that it names. A key with a further
+  /// word, such as `job_duration`, is no misspelling, so it gets the list of keys.
+  std::string own_keys_hint(const Diagnostic& error, const std::string& key, const ValuePath& here) const {
+    constexpr std::size_t kSurplusLettersMax = 3;
+    for (const KeyHome& home : homes_) {
+      if (home.written != here || !home.missing.empty()) continue;
+      for (const ParamTable::Param& near : home.table->params()) {
+        if (error.hint != fmt::format("did you mean `{}`?", near.name)) continue;
+        if (key.size() <= near.name.size() + kSurplusLettersMax) return stacked_hints(error.hint, key_meaning(near));
+        return "expected one of: " + join_text(home.table->names(), ", ");
+      }
+    }
+    return error.hint;
+  }
+
+  /// Returns the remedy for the name of a fault that stands as a key of a scenario.
+  std::string fault_remedy(const std::string& key) const {
+    const std::string_view kind = LinkCatalog::has(key) ? LinkKind::kName : BehaviourKind::kName;
+    if (!find_component(kind, key) || homes_.front().table != &ScenarioSection::params()) return {};
+    return fmt::format(
+        "for the fault of this name, write an entry of `faults` with `{0}: {1}`; see `conclave explain {1}`", kind,
+        key);
   }
 
   /// Returns an empty text for the document and for an item of a list.
@@ -194,23 +224,27 @@ class RemedySearch {
     return parent.is_map() ? parent.entries[path.back()].key : "";
   }
 
-  /// The best-ranked corrections that work, as a hint.
-  std::string accepted(const Diagnostic& error, const ValuePath& mistake, const std::vector<Correction>& corrections) {
+  /// The best-ranked corrections that work, as a hint. `own_keys` is the hint about the keys of the mistake's map.
+  std::string accepted(const Diagnostic& error, const ValuePath& mistake, const std::vector<Correction>& corrections,
+                       const std::string& own_keys) {
     const ValuePath here(mistake.begin(), mistake.end() - 1);
     const std::string& key = value_at_path(document_, here).entries[mistake.back()].key;
     std::vector<std::string> lines;
+    std::string meanings;
     const Correction* best = nullptr;
     for (const Correction& correction : corrections) {
       if ((best && correction.rank > best->rank) || lines.size() == kShownMax) break;
       if (!works(error, here, key, correction)) continue;
       best = &correction;
       lines.push_back(correction_text(correction, here));
+      if (meanings.find(correction.meaning) == meanings.npos) meanings = stacked_hints(meanings, correction.meaning);
     }
 
     if (!best) return {};
-    const std::string remedy = fmt::format("replace `{}` with {}", key, join_text(lines, "\nor with "));
+    const std::string remedy =
+        stacked_hints(fmt::format("replace `{}` with {}", key, join_text(lines, "\nor with ")), meanings);
     // The valid keys of this map still help if the key was not meant for another one.
-    return best->target == here ? remedy : stacked_hints(remedy, error.hint);
+    return best->target == here ? remedy : stacked_hints(remedy, own_keys);
   }
 
   std::string correction_text(const Correction& correction, const ValuePath& here) const {

@@ -16,8 +16,8 @@ namespace conclave {
 
 namespace {
 
-constexpr std::string_view kTaskTimeKeys[] = {"duration", "lasts",        "length", "run_time", "runtime",
-                                              "seconds",  "service_time", "time",   "work"};
+constexpr std::string_view kTaskTimeKeys[] = {"duration", "lasts",        "length",        "run_time", "runtime",
+                                              "seconds",  "service_time", "task_duration", "time",     "work"};
 
 template <class Generated>
 std::set<ComputeSpeed> written_host_speeds(const Generated& platform) {
