@@ -4,15 +4,14 @@
 
 #include <algorithm>
 
+#include "core/text/byte_order_mark.hpp"
 #include "core/text/utf8.hpp"
 #include "simulator/import/tables/sheet.hpp"
 
 namespace conclave {
 
 std::string decode_text(std::string_view bytes, TextForm form, std::string_view advice) {
-  constexpr std::string_view kByteOrderMark = "\ufeff";
-  if (bytes.starts_with(kByteOrderMark)) bytes.remove_prefix(kByteOrderMark.size());
-
+  bytes = without_byte_order_mark(bytes);
   const std::size_t bad = find_bad_byte(bytes);
   if (bad == std::string_view::npos) return normalised(bytes, form);
   const auto line = std::ranges::count(normalised(bytes.substr(0, bad), TextForm::verbatim), '\n') + 1;

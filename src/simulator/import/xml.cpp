@@ -16,27 +16,31 @@ namespace conclave {
 
 namespace {
 
-/// The name of the encoding that pugixml finds in the byte-order mark or the declaration, or null for UTF-8.
-const char* foreign_encoding(std::string_view bytes) {
+/// Returns the name of the encoding that the byte-order mark or the declaration gives, or an empty text for UTF-8.
+std::string declared_encoding(std::string_view bytes) {
   constexpr std::size_t kDeclarationBytesMax = 1024;
+  const std::string_view head = bytes.substr(0, kDeclarationBytesMax);
   pugi::xml_document start;
-  switch (start.load_buffer(bytes.data(), std::min(bytes.size(), kDeclarationBytesMax)).encoding) {
+  switch (start.load_buffer(head.data(), head.size(), pugi::parse_declaration).encoding) {
     case pugi::encoding_utf16_le: return "UTF-16LE";
     case pugi::encoding_utf16_be: return "UTF-16BE";
     case pugi::encoding_utf32_le: return "UTF-32LE";
     case pugi::encoding_utf32_be: return "UTF-32BE";
-    case pugi::encoding_latin1: return "ISO-8859-1";
-    default: return nullptr;
+    default: break;
   }
+
+  // A declaration in single bytes is not in UTF-16, even if it says so.
+  const std::string name = head.starts_with("<?xml") ? start.first_child().attribute("encoding").value() : "";
+  return folded(name).starts_with("utf") ? "" : name;
 }
 
 /// pugixml would convert the bytes too, but its offsets then refer to a text that it does not give out.
-std::string converted_to_utf8(std::string bytes, const char* encoding) {
-  iconv_t converter = iconv_open("UTF-8", encoding);
+std::string converted_to_utf8(std::string bytes, const std::string& encoding) {
+  iconv_t converter = iconv_open("UTF-8", encoding.c_str());
   if (reinterpret_cast<std::intptr_t>(converter) == -1)
     throw TableError(fmt::format("this system cannot read {}; save the file in UTF-8", encoding));
 
-  std::string text(2 * bytes.size(), '\0');  // No character of these encodings grows by more.
+  std::string text(4 * bytes.size(), '\0');  // A character has at most 4 bytes in UTF-8.
   char* from = bytes.data();
   char* to = text.data();
   std::size_t unread = bytes.size(), room = text.size();
@@ -73,8 +77,8 @@ bool is_xml(std::string_view bytes) {
 }
 
 std::string decode_xml(std::string_view bytes, TextForm form) {
-  const char* encoding = foreign_encoding(bytes);
-  if (!encoding) return decode_text(bytes, form);
+  const std::string encoding = declared_encoding(bytes);
+  if (encoding.empty()) return decode_text(bytes, form);
   return decode_text(converted_to_utf8(std::string(bytes), encoding), form);
 }
 

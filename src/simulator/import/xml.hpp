@@ -16,7 +16,7 @@ inline constexpr int kXmlDepthMax = 1000;
 /// Whether a file begins with `<`, in any encoding that decode_xml() reads.
 bool is_xml(std::string_view bytes);
 
-/// As decode_text(), but the file may also be in UTF-16 or UTF-32, or declare that it is in ISO-8859-1.
+/// As decode_text(), but the file may also be in UTF-16 or UTF-32, or declare any encoding that iconv knows.
 std::string decode_xml(std::string_view bytes, TextForm form = TextForm::composed);
 
 /// A parsed document that knows the line of each node. It has no comments, and no text that is only white space.

@@ -5,6 +5,7 @@
 #include <sstream>
 #include <vector>
 
+#include "core/text/byte_order_mark.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 
@@ -23,7 +24,7 @@ std::vector<std::string> top_level_keys(const std::string& text) {
   }
 
   bool has_colon = false;
-  std::istringstream lines(text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0));
+  std::istringstream lines{std::string(without_byte_order_mark(text))};
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with("- ")) line.erase(0, 2);
     if (line.empty() || std::isalpha(static_cast<unsigned char>(line.front())) == 0) continue;

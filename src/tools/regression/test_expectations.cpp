@@ -11,6 +11,7 @@
 #include <sstream>
 #include <system_error>
 
+#include "core/text/byte_order_mark.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/user_error.hpp"
@@ -157,14 +158,13 @@ std::string record_text(const std::string& name, const Expectation& expectation)
 Expectations read_expectations(const std::filesystem::path& folder, std::vector<std::string>& problems) {
   const std::filesystem::path file = folder / kExpectedFile;
   Expectations expectations;
-  std::istringstream lines(read_all(file));
+  std::istringstream lines{std::string(without_byte_order_mark(read_all(file)))};
   std::size_t number = 0;
   std::error_code ignored;
   std::map<std::size_t, std::string> comments;  // by line
   for (std::string line; std::getline(lines, line);) {
     number++;
     line.erase(line.find_last_not_of(" \t\r") + 1);  // Git and editors on Windows
-    if (number == 1 && line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
     if (line.starts_with("# ")) comments[number] = line.substr(2);
     const auto entry = parse_line(line);
     // A file name may begin with `#`; a commented-out entry names no existing file.

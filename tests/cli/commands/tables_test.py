@@ -1,5 +1,7 @@
-"""Tables that other programs saved give the right result in a whole run, and a guess about a table is reported."""
+"""Tables that other programs saved give the right result in a whole run, and an ambiguous one is refused."""
 
+import json
+import re
 import unittest
 
 from support import OK, SMALL, USAGE, CliTest
@@ -56,10 +58,16 @@ class Tables(CliTest):
         from_table = self.run_json(self.write("a.yaml", REGIONS), "--no-trace")
         self.assertEqual(self.run_json("a.yaml", "--no-trace", "--set", matrix)["fingerprint"], from_table["fingerprint"])
 
-    def test_an_ambiguous_number_is_a_warning_of_the_run(self):
-        self.write("rtt.csv", ";a;b\na;1;1,280\n")
-        result = self.expect(OK, self.conclave("run", self.write("a.yaml", REGIONS), "--no-trace"))
-        self.assertIn("rtt.csv: line 2: `1,280` is ambiguous", result.stdout)
+    def test_an_ambiguous_number_is_refused_and_both_remedies_work(self):
+        table = 'RTT,a,b\na,1,"%s"\n'
+        self.write("rtt.csv", table % "1,280")
+        error = " ".join(self.expect(USAGE, self.conclave("validate", self.write("a.yaml", REGIONS))).stderr.split())
+        for remedy, meant in zip(re.search("is ambiguous.*write `(.*?)` or `(.*?)`", error).groups(), ("1280", "1.28")):
+            fingerprints = set()
+            for cell in remedy, meant:
+                self.write("rtt.csv", table % cell)
+                fingerprints.add(json.loads(self.conclave("run", "a.yaml", "--no-trace", "--json").stdout)["fingerprint"])
+            self.assertEqual(1, len(fingerprints), remedy)
 
 
 if __name__ == "__main__":

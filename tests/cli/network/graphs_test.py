@@ -115,12 +115,16 @@ class Overlays(Graphs):
     def test_guesses_and_unused_columns_are_reported(self):
         self.milliseconds("city,partner\nBern,Gent\nGent,Oslo\n", STAR)
         self.assertIn("line 2: the edges are taken to begin here", self.report["warnings"][0])
-        self.milliseconds("from,to\nBérn,Gent\nBérn,gent\n", STAR)
-        self.assertIn("`Gent` and `gent` are read as two nodes", self.report["warnings"][0])
         self.assertEqual([0, 1, 1], self.milliseconds("from,to\nBérn,Gent\nBe\u0301rn,Oslo\n", STAR))
         self.milliseconds(GRAPHML, STAR)
         self.assertIn("from `n0` as peer[0] to `n10` as peer[3]", self.report["notes"][0])
         self.assertIn("an overlay does not use the column `latency_ms`", self.report["notes"][1])
+
+    def test_labels_are_compared_as_in_joins(self):
+        self.assertEqual([0, 1, 2], self.milliseconds("from,to\nBern,Gent\nGENT,Oslo\n", STAR))
+        for similar in "Gent.", "Ｇｅｎｔ":
+            self.assertIn(f"line 3, column 1: `Gent` and `{similar}` may be one node or two",
+                          self.error(f"from,to\nBern,Gent\n{similar},Oslo\n", STAR))
 
     def test_errors_name_the_cause(self):
         self.assertIn("the graph has 3 nodes, from `a` to `c`, but the overlay has 4",

@@ -235,14 +235,14 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertIn("mac", {row["kind"]: row["note"] for row in self.rows("notes")}["no_effect"])
 
     def test_names_the_failed_checks_and_warnings_of_each_run(self):
-        self.write("rtt.csv", ";a;b\na;1;1,280\n")
+        self.write("rtt.csv", ";a;b\na;1,5;1.25\n")
         seed = 2**60 + 1  # beyond the precision of JavaScript's numbers
         scenario = SMALL.replace("star: { hosts: 5, latency: 500us }", "regions: { file: rtt.csv, hosts: 3 }")
         self.open_sweep("scenario: a.yaml\nparameters: [{ grid: { stop_at: [10s, 1ms] } }]\n",
                         scenario.replace("seed: 7", f"seed: {seed}"))
         failed, passed = self.rows("runs")
         self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
-        self.assertIn("1,280 is ambiguous", passed["warnings"])
+        self.assertIn("the table mixes decimal points", passed["warnings"])
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
         self.assertIn(("progress was untested", "1"),
                       [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])

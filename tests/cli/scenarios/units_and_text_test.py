@@ -49,9 +49,50 @@ class UnitsAndText(CliTest):
             return f"{title},Lima,Oslo\nLima,,{time}\nOslo,{time},\n"
 
         expected = self.fingerprint(REGIONS, matrix("RTT (ms)", 200))
-        for title, time in (("RTT (µsec)", 200000), ("RTT (10 ms)", 20), ("RTT (s) (median)", 0.2)):
+        for title, time in (("RTT (µsec)", 200000), ("RTT (10 ms)", 20), ("RTT (s) (median)", 0.2), ("RTT {us}", 200000),
+                            ("RTT between sites", 200)):
             self.assertEqual(expected, self.fingerprint(REGIONS, matrix(title, time)), title)
         self.assertIn("`RTT (ticks)` has the unknown unit `ticks`", self.refusal(REGIONS, matrix("RTT (ticks)", 200)))
+
+    def test_every_word_of_a_title_is_understood(self):
+        def edges(title, time):
+            return f"source,target,{title}\na,b,{time}\nb,c,{time}\n"
+
+        expected = self.fingerprint(GRAPH, edges("delay (ms)", 20))
+        for title, time in (("delay {us}", 20000), ("delay <us>", 20000), ("delay:us", 20000), ("link_delay", 20)):
+            self.assertEqual(expected, self.fingerprint(GRAPH, edges(title, time)), title)
+        for title, word in (("delay_cs", "cs"), ("delay_micro", "micro"), ("delay_ms_x10", "x10")):
+            self.assertRegex(self.refusal(GRAPH, edges(title, 2)), f"unknown word `{word}`.*`columns`")
+            chosen = GRAPH.replace("file: data", f"file: data, columns: {{ latency: {title} (10ms) }}")
+            self.assertEqual(expected, self.fingerprint(chosen, edges(title, 2)), title)
+        self.assertIn("unknown word `cs`", self.refusal(REGIONS, "rtt_cs,Lima,Oslo\nLima,,2\nOslo,2,\n"))
+
+    def test_the_brackets_of_a_count_are_understood(self):
+        log = "submit_time (s),run_time (s),%s\n0,3,1\n"
+        expected = self.fingerprint(JOBS, log % "cores")
+        self.assertEqual(expected, self.fingerprint(JOBS, log % "cores (requested)"))
+        self.assertIn("unknown unit `x16`", self.refusal(JOBS, log % "cores (x16)"))
+        chosen = JOBS.replace("jobs: true", "jobs: true, columns: { cores: cores (1) }")
+        self.assertEqual(expected, self.fingerprint(chosen, log % "cores (x16)"))
+
+    def test_a_fact_has_the_unit_of_its_title(self):
+        scenario = """agents:
+  - { group: board, count: 4, stack: [pbft], pbft: { context: { facts: { age: 200ms } } } }
+  - { group: planner, stack: [consensus_client], consensus_client: { proposals: data }, workload: { requests: 1 } }
+"""
+        self.assertEqual(self.fingerprint(scenario, "name,age,mass\nplan,200ms,5\n"),
+                         self.fingerprint(scenario, "name,age (10ms),mass (kg)\nplan,20,5\n"))
+        self.fingerprint(scenario.replace("200ms", "120s"), "name,age (min)\nplan,2\n")
+        for unit in "ppm", "‰", "k":
+            self.assertIn(f"unknown unit `{unit}`", self.refusal(scenario, f"name,age (s),defects ({unit})\nplan,1,5\n"))
+
+    def test_an_unread_column_is_named_whatever_its_unit(self):
+        self.write("data", "source,target,delay (ms),uplink\na,b,2,10 Mibit\n")
+        self.assertIn("are not read: `uplink`", " ".join(self.run_json(self.write("a.yaml", GRAPH))["notes"]))
+
+    def test_round_trips_have_one_region_for_all_spellings(self):
+        rows = "from,to,rtt_ms\nLima,Oslo,20\n%s,Pune,30\nOslo,Pune,15\n"
+        self.assertEqual(self.fingerprint(REGIONS, rows % "Lima"), self.fingerprint(REGIONS, rows % "LIMA"))
 
     def test_a_factor_multiplies_and_bits_per_second_are_read(self):
         def edges(titles, values):
@@ -70,7 +111,7 @@ class UnitsAndText(CliTest):
         tasks = auction % ("data", "costs.csv")
         expected = self.fingerprint(tasks, "name,Reserve (EUR)\nport,2000\n")
         self.assertEqual(expected, self.fingerprint(tasks, "name,Reserve (1000 EUR)\nport,2\n"))
-        for unit in "kEUR", "$000", "in thousands", "2024 USD":
+        for unit in "kEUR", "$000", "in thousands", "2024 USD", "x1000", "k", "'000", "EUR in millions", "$ m":
             self.assertIn(f"unknown unit `{unit}`", self.refusal(tasks, f"name,Reserve ({unit})\nport,2\n"))
 
         costs = auction % ("[{ name: port, reserve: 2000 }]", "data")
@@ -113,7 +154,8 @@ class UnitsAndText(CliTest):
 
         scenario = WORKFLOW % "rédaction"
         expected = self.fingerprint(scenario, dax("UTF-8"))
-        for data in (dax("ISO-8859-1"), dax("UTF-16"), dax("UTF-8", "re\u0301daction")):
+        for data in (dax("ISO-8859-1"), dax("windows-1252"), dax("ISO-8859-15"), dax("UTF-16"),
+                     dax("UTF-8").replace(b"UTF-8", b"utf-16"), dax("UTF-8", "re\u0301daction")):
             self.assertEqual(expected, self.fingerprint(scenario, data))
         self.fingerprint(WORKFLOW % "re\u0301daction", dax("UTF-8"))  # `--strict` fails if no task has a role's skill.
         self.assertIn("line 2: the byte 0xe9 is not text in UTF-8",

@@ -14,10 +14,13 @@ namespace {
 std::string unit_of_measurement(const std::string& title, const std::string& caption = "# measured in May",
                                 QuantityKind kind = QuantityKind::duration) {
   const std::vector<SheetRow> captions{{1, {caption}}};
+  const Column column{.kind = kind, .words = {"delay", "rtt", "latency", "capacity", "rate", "bitrate", "bandwidth"}};
+  const ColumnMatch match = match_title({&column, 1}, title).at(0);
   try {
     return resolve_unit({.kind = kind,
                          .title = title,
-                         .written = unit_stated_by(title, kind, true),
+                         .written = match.unit,
+                         .unknown_word = match.unknown_word,
                          .captions = captions,
                          .first_data_line = 3,
                          .default_unit = "default"})
@@ -44,10 +47,10 @@ std::string days_between(const std::string& first, const std::string& second) {
 }  // namespace
 
 TEST_CASE("column units: the default applies only if nothing states a unit") {
-  for (const char* title : {"delay", "rtt_min", "rtt_peak_hour", "RTT (median)", "latency (one-way, p99)"})
+  for (const char* title : {"delay", "rtt_min", "link_delay_p99", "RTT (median)", "latency (one-way, p99)"})
     CHECK(unit_of_measurement(title) == "default");
-  for (const char* title : {"RTT (µsec)", "delay_µsec", "rtt_us_avg", "RTT (median) (us)", "RTT [us] (lab 2)",
-                            "RTT (median, in us)", "RTT (min, us)", "rtt_us (5 min)", "RTT (avg) us"})
+  for (const char* title : {"RTT (µsec)", "delay_µsec", "rtt_us_avg", "RTT (median) (us)", "RTT [us] (lab)",
+                            "RTT (median, in us)", "RTT (min, us)", "queue_delay {us}", "delay <us>", "RTT (avg) us"})
     CHECK(unit_of_measurement(title) == "us");
   CHECK(unit_of_measurement("delay (min.)") == "min");
   CHECK(unit_of_measurement("delay_minutes") == "min");
@@ -58,11 +61,18 @@ TEST_CASE("column units: the default applies only if nothing states a unit") {
 TEST_CASE("column units: an unknown unit is refused by name") {
   for (const std::string unit : {"ticks", "Mikrosekunden", "tens of ms", "ms/km", "5 min average", "0ms", "1,000 ms"})
     CHECK(unit_of_measurement("delay (" + unit + ")", "# unit: ms").ends_with("has the unknown unit `" + unit + "`"));
-  CHECK(unit_of_measurement("delay_ticks") == "`delay_ticks` has the unknown unit `ticks`");
   CHECK(unit_of_measurement("delay", "# unit: slots").starts_with("the text has `slots`"));
   CHECK(unit_of_measurement("delay", "Laufzeit in Mikrosekunden").starts_with("the text has `Mikrosekunden`"));
   CHECK(unit_of_measurement("delay", "RTT (10 ms)").starts_with("the text has `10 ms`"));
   CHECK(unit_of_measurement("delay", "RTT measurements (30 days)") == "default");
+}
+
+TEST_CASE("column units: an unknown word is refused if it has a digit, or if no unit is stated") {
+  for (const std::string word : {"ticks", "cs", "micro", "slots", "5min", "ms_x10"})
+    CHECK(unit_of_measurement("delay_" + word).find("has the unknown word") != std::string::npos);
+  CHECK(unit_of_measurement("delay (ms) (x10)").find("has the unknown word `x10`") != std::string::npos);
+  CHECK(unit_of_measurement("queue_delay", "# unit: us") == "us");
+  CHECK(unit_of_measurement("e2e_delay (ms since 1970)") == "ms");
 }
 
 TEST_CASE("column units: a unit keeps its factor, and bits are not bytes") {

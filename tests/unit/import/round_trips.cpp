@@ -90,11 +90,11 @@ TEST_CASE("round trips: numbers follow the rules of all tables") {
   CHECK(pair_times(";a;b\na;1,5;1.280\n") == "a b: 1280ms");
 }
 
-TEST_CASE("round trips: a number that stays ambiguous gets a warning") {
-  CHECK(pair_times(",a,b\na,1,\"1,280\"\n") ==
-        "a b: 1280ms | line 2: `1,280` is ambiguous: it can mean 1280 or 1.28, and is read as 1280; write `1280` or "
-        "`1,2800`");
-  CHECK(pair_times("\ta\tb\na\t1\t12.345\n").starts_with("a b: 12345us | line 2: `12.345` is ambiguous"));
+TEST_CASE("round trips: a number that stays ambiguous is refused") {
+  CHECK(problem(",a,b\na,1,\"1,280\"\n").find("it can mean 1280 or 1.28; write `1,280.0` or `1,2800`") !=
+        std::string::npos);
+  CHECK(problem("\ta\tb\na\t1\t12.345\n").find("`12.345` is ambiguous") != std::string::npos);
+  CHECK(pair_times("from\tto\trtt\tmdev\na\tb\t12.345\t0.12\n") == "a b: 12345us");
 }
 
 TEST_CASE("round trips: prose around the table can give the unit") {

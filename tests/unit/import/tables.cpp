@@ -289,5 +289,7 @@ TEST_CASE("tables: text above the costs and units in their titles are ignored") 
   CHECK(matrix("```text\ndig haul\n5 7\n```\n") == expected);
   CHECK(matrix(",Outdoors,\nrobot,dig,haul\nA,5,7\n") == expected);
   CHECK(matrix("robot,dig (EUR),haul (EUR)\nA,5,7\n") == expected);
-  CHECK(matrix("robot,dig (north),haul (north)\nA,5,7\n") == R"x([["dig (north)", "haul (north)"], 5 7])x");
+  CHECK(matrix("robot,dig (north),haul (2)\nA,5,7\n") == R"x([["dig (north)", "haul (2)"], 5 7])x");
+  for (const std::string header : {"robot,dig (k),haul (k)", "robot,dig (k),haul (EUR)", "cost (k),dig,haul"})
+    CHECK(contains(matrix(header + "\nA,5,7\n"), "the title has the unknown unit `k`"));
 }

@@ -59,6 +59,8 @@ TEST_CASE("XML: each encoding gives the same text and the same lines") {
     CHECK(document.line_of(document.elements().at(2)) == 3);
   }
 
+  CHECK(decode_xml("<?xml version='1.0' encoding='windows-1252'?><a>\x80</a>").ends_with("<a>€</a>"));
+  CHECK(problem_of_xml("<?xml version='1.0' encoding='runes'?><a/>").starts_with("this system cannot read runes"));
   CHECK(problem_of_xml(body) == "line 1: the byte 0xe9 is not text in UTF-8; save the file in UTF-8");
   CHECK(problem_of_xml(latin1_as_utf16("<a>\n<b>\n</a>")).starts_with("line 3: invalid XML"));
   CHECK(problem_of_xml(latin1_as_utf16("<a/>\n") + "x") == "line 2: the text is not valid UTF-16LE");

@@ -108,10 +108,7 @@ bool is_cost_unit(const std::string& unit) {
 class CostRows {
  public:
   CostRows(const SheetMatrix& matrix, char separator, const TableMessages& messages, std::string_view option)
-      : matrix_(matrix),
-        messages_(messages),
-        option_(option),
-        numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.report) {}
+      : matrix_(matrix), messages_(messages), option_(option), numbers_(separator, messages.report) {}
 
   Value read() {
     if (matrix_.rows.empty() || matrix_.columns.empty()) throw TableError("there are no rows of numbers");
@@ -139,13 +136,18 @@ class CostRows {
             std::lower_bound(matrix_.columns.begin(), matrix_.columns.end(), row.cells.size())};
   }
 
-  /// The top left cell gives the unit of the tasks whose titles have none.
+  /// The top left cell gives the unit of the tasks whose titles have none. Without it, other text in brackets belongs
+  /// to a task's name, unless all titles share it or another title has a unit there.
   void read_units() {
     const auto unit_of = [&](std::size_t column) { return split_title(matrix_.header.cell(column)).unit; };
-    const std::string shared = matrix_.label_column ? unit_of(*matrix_.label_column) : "";
+    const std::string corner = matrix_.label_column ? unit_of(*matrix_.label_column) : "";
+    const auto is_like_first = [&](std::size_t column) { return unit_of(column) == unit_of(matrix_.columns.front()); };
+    const bool are_units = corner.empty() && (std::ranges::all_of(matrix_.columns, is_like_first) ||
+                                              std::ranges::any_of(matrix_.columns, is_cost_unit, unit_of));
+
     units_.resize(matrix_.columns.back() + 1);
     for (const std::size_t column : matrix_.columns)
-      units_[column] = shared.empty() || is_cost_unit(unit_of(column)) ? unit_of(column) : shared;
+      units_[column] = are_units || is_cost_unit(unit_of(column)) ? unit_of(column) : corner;
   }
 
   /// Costs have no unit, so a unit that all titles share is dropped.

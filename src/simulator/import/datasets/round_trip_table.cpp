@@ -15,6 +15,7 @@
 #include "simulator/import/graphs/edge_table.hpp"
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/column_unit.hpp"
+#include "simulator/import/tables/row_labels.hpp"
 #include "simulator/import/tables/sheet_caption.hpp"
 #include "simulator/import/tables/sheet_matrix.hpp"
 #include "simulator/import/tables/sheet_numbers.hpp"
@@ -35,8 +36,7 @@ std::string corner_time_unit(const std::string& title) {
 class RoundTripReader {
  public:
   explicit RoundTripReader(Sheet sheet)
-      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report),
-        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report)) {}
+      : numbers_(sheet.separator, out_.report), matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report)) {}
 
   RoundTripTable read(const std::vector<std::string>& selected) {
     if (matrix_.rows.empty() || matrix_.columns.empty())
@@ -111,11 +111,18 @@ class RoundTripReader {
   /// The unit in the corner cell or in the text around the table; milliseconds if there is none.
   std::string table_unit() {
     const std::string in_corner = corner_time_unit(corner());
-    const std::size_t column = in_corner.empty() ? columns_.front() : matrix_.label_column.value_or(0);
     const std::vector<SheetRow> texts = captions();
+    // The corner may be a label such as `region`, so only the words after one for a time count.
+    const Column times{
+        .kind = QuantityKind::duration, .words = {"rtt", "ping", "trip", "latency", "delay"}, .chosen = corner()};
+    const std::string unknown_word = is_about_time(corner()) ? unknown_title_word(times, corner(), in_corner) : "";
+
+    const bool is_in_corner = !in_corner.empty() || (!unknown_word.empty() && unit_of_all_titles().empty());
+    const std::size_t column = is_in_corner ? matrix_.label_column.value_or(0) : columns_.front();
     const ResolvedUnit unit = resolve_unit({.title = matrix_.header.cell(column),
                                             .at = cell_place(matrix_.header, column),
                                             .written = in_corner.empty() ? unit_of_all_titles() : in_corner,
+                                            .unknown_word = is_in_corner ? unknown_word : "",
                                             .may_be_remark = true,
                                             .captions = texts,
                                             .first_data_line = matrix_.rows[0].line,
@@ -141,7 +148,7 @@ class RoundTripReader {
     if (has_number_without_unit()) std::ranges::replace(units_, std::string(), table_unit());
 
     const bool named_by_titles = matrix_.has_header() && !counts_up(out_.names);
-    const auto has_column = [&](const std::string& label) { return regions_.contains(label); };
+    const auto has_column = [&](const std::string& label) { return regions_.contains(label_key(label)); };
     by_position_ = !matrix_.has_header() || labels_.empty() ||
                    (std::none_of(labels_.begin(), labels_.end(), has_column) && counts_up(labels_) == named_by_titles);
     if (!by_position_) return;
@@ -164,26 +171,22 @@ class RoundTripReader {
 
   /// A title is a row label, perhaps with a unit or in another letter case.
   void read_titles() {
-    const std::set<std::string_view> exact(labels_.begin(), labels_.end());
-    std::map<std::string, std::string> by_lower_case;
-    for (const std::string& label : labels_) by_lower_case.emplace(folded(label), label);
-    std::set<std::string_view> titles(matrix_.header.cells.begin(), matrix_.header.cells.end());
+    std::map<std::string, std::string> by_key;
+    for (const std::string& label : labels_) by_key.emplace(label_key(label), label);
     for (std::size_t i = 0; i < columns_.size(); i++) {
       std::string name = matrix_.header.cell(columns_[i]);
-      if (std::string unit = bracketed_time_unit(name); !unit.empty() && !by_lower_case.contains(folded(name))) {
+      if (std::string unit = bracketed_time_unit(name); !unit.empty() && !by_key.contains(label_key(name))) {
         units_[i] = std::move(unit);
         name = split_title(name).name;
       }
 
-      const auto label = by_lower_case.find(folded(name));
-      if (label != by_lower_case.end() && !exact.contains(name) && !titles.contains(label->second))
-        name = label->second;
-      add_name(name, matrix_.header.line, "columns");
+      const auto label = by_key.find(label_key(name));
+      add_name(label == by_key.end() ? name : label->second, matrix_.header.line, "columns");
     }
   }
 
   void add_name(const std::string& name, std::size_t line, std::string_view source) {
-    if (!regions_.emplace(name, out_.names.size()).second)
+    if (!regions_.emplace(label_key(name), out_.names.size()).second)
       throw TableError(fmt::format("line {}: there are two {} `{}`", line, source, name));
     out_.names.push_back(name);
   }
@@ -196,13 +199,13 @@ class RoundTripReader {
             fmt::format("line {}: the row is shorter than the one above it; write `-` for missing times", row.line));
       return index;
     }
-    return regions_.at(labels_[index]);
+    return regions_.at(label_key(labels_[index]));
   }
 
   /// A region needs no column. But a label that is close to a column without a row is probably misspelt.
   void add_region_of_row(std::size_t index, bool selected) {
     const std::string& label = labels_[index];
-    if (regions_.contains(label)) return;
+    if (regions_.contains(label_key(label))) return;
 
     const std::string problem = fmt::format("line {}: no column is called `{}`", matrix_.rows[index].line, label);
     const std::string near = nearest(label, out_.names);
@@ -252,7 +255,7 @@ class RoundTripReader {
   std::vector<std::size_t> columns_;  ///< the column of each region
   std::vector<std::string> units_;    ///< the unit of each region's column
   std::vector<std::string> labels_;   ///< the label of each row; empty if the table has none
-  std::map<std::string, std::size_t> regions_;
+  std::map<std::string, std::size_t> regions_;  ///< the position of each region, by its label_key()
   bool by_position_ = false;              ///< row i is region i, whatever its label
   std::vector<std::vector<Time>> times_;  ///< the times as [from][to], only as long as the rows of the table
   std::set<std::string_view> warned_;

@@ -190,7 +190,7 @@ bool StakeAmount::operator<(const StakeAmount& other) const {
 
 std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnostics) {
   FileReport no_warnings;  // only numbers with commas cause any
-  SheetNumbers numbers(',', SheetNumbers::IfAmbiguous::reject, no_warnings);
+  SheetNumbers numbers(',', no_warnings);
   AmountReader reader;
   std::vector<StakeAmount> amounts;
   for (const Value& item : list.items) {

@@ -10,6 +10,7 @@
 #include "core/text/natural_order.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/import/parse_cache.hpp"
+#include "simulator/import/tables/row_labels.hpp"
 #include "simulator/import/tables/table.hpp"
 
 namespace conclave {
@@ -117,13 +118,15 @@ PlacesByLabel read_track_rows(Table& table, std::optional<WideCount> origin, Fil
   if (!origin) origin = track_origin(times);
 
   PlacesByLabel places;
+  std::map<std::string, std::string> spellings;  // The first spelling of each label stands for all.
   std::size_t gaps = 0, repeated = 0;
   for (std::size_t row = 0; row < table.size(); row++) {
     const bool gap = timed && !table.cell(row, kTrackX).has_value() && !table.cell(row, kTrackY).has_value();
     gaps += gap;
     if (gap) continue;
 
-    const std::string label = labelled ? *track_cell(table, row, kTrackAgent).text : std::to_string(timed ? 0 : row);
+    const std::string written = labelled ? *track_cell(table, row, kTrackAgent).text : std::to_string(timed ? 0 : row);
+    const std::string& label = spellings.try_emplace(label_key(written), written).first->second;
     const Point2 place{track_coordinate(table, row, kTrackX), track_coordinate(table, row, kTrackY)};
     const Time time = timed ? track_time(table, row, times, *origin) : kStartOfRun;
     if (places[label].try_emplace(time, place).first->second == place) continue;

@@ -46,8 +46,7 @@ std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& cho
 
 EdgeValues::EdgeValues(const EdgeTable& edges, std::vector<Column> columns, FileReport& report)
     : columns_(std::move(columns)),
-      table_(edges, columns_, report,
-             {.ambiguous = SheetNumbers::IfAmbiguous::assume_decimals, .redundant = kRedundantEdgeTitles}) {
+      table_(edges, columns_, report, {.any_column_shows_mark = true, .redundant = kRedundantEdgeTitles}) {
   for (std::size_t field = 0; field < columns_.size(); field++) {
     if (columns_[field].chosen) table_.require(field);
     const Table::Cell first = table_.cell(0, field);

@@ -9,6 +9,7 @@
 #include "core/text/natural_order.hpp"
 #include "simulator/import/gzip.hpp"
 #include "simulator/import/parse_cache.hpp"
+#include "simulator/import/tables/row_labels.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
 #include "simulator/import/xml.hpp"
 
@@ -70,7 +71,7 @@ class GraphBuilder {
 
     if (table.nodes.empty()) {
       reject_stray_labels();
-      warn_of_similar_labels();
+      reject_similar_labels();
     }
     sort_nodes();
     return std::move(out_);
@@ -78,7 +79,9 @@ class GraphBuilder {
 
  private:
   std::uint32_t add(GraphNode node) {
-    const auto [known, added] = positions_.try_emplace(node.label, static_cast<std::uint32_t>(written_.size()));
+    // The formats that list their nodes have exact identifiers.
+    const std::string key = out_.table.nodes.empty() ? label_key(node.label) : node.label;
+    const auto [known, added] = positions_.try_emplace(key, static_cast<std::uint32_t>(written_.size()));
     if (added) written_.push_back(std::move(node));
     return known->second;
   }
@@ -103,14 +106,15 @@ class GraphBuilder {
                     stray->line, stray->column, stray->label));
   }
 
-  void warn_of_similar_labels() {
+  void reject_similar_labels() const {
     std::map<std::string, const GraphNode*> spoken;
     for (const GraphNode& node : written_) {
       if (is_numbered(node)) continue;
       const GraphNode* first = spoken.try_emplace(label_as_spoken(node.label), &node).first->second;
       if (first != &node)
-        return out_.table.report.warnings.push_back(
-            fmt::format("line {}: `{}` and `{}` are read as two nodes", node.line, first->label, node.label));
+        throw TableError(
+            fmt::format("line {}, column {}: `{}` and `{}` may be one node or two; spell them alike, or rename one",
+                        node.line, node.column, first->label, node.label));
     }
   }
 

@@ -35,13 +35,14 @@ bool begins_word(std::string_view title, std::size_t at) {
   return at > 0 && title[at] >= 'A' && title[at] <= 'Z' && title[at - 1] >= 'a' && title[at - 1] <= 'z';
 }
 
-/// Splits `rtt_avg (us)` and `latencyMs`, but not `kBps` and `Mb/s`.
+/// Splits `rtt_avg (us)` and `latencyMs`, but not `kBps` and `Mb/s`. Characters outside ASCII count as letters.
 std::vector<std::string> title_words(std::string_view title) {
   std::vector<std::string> words(1);
   for (std::size_t i = 0; i < title.size(); i++) {
     const bool rate = title[i] == '/' && (folded(words.back()).ends_with("bit") ||
                                           standard_unit(QuantityKind::bandwidth, words.back() + "/s"));
-    const bool separator = !rate && std::string_view(" _-./()[]").find(title[i]) != std::string_view::npos;
+    const bool is_ascii = static_cast<unsigned char>(title[i]) < 0x80;
+    const bool separator = !rate && is_ascii && !is_letter(title[i]) && !is_digit(title[i]);
     if ((separator || (begins_word(title, i) && words.back().size() > 1)) && !words.back().empty())
       words.emplace_back();
     if (!separator) words.back() += title[i];
@@ -88,18 +89,48 @@ std::string unit_outside_brackets(const std::string& name, QuantityKind kind, bo
   return {};
 }
 
-/// Returns the last word if it is evidently a unit of time, but not a known one. The number in `rtt_5min` may be a
-/// factor or a period, so that word keeps its separator and is no known unit.
-std::string unknown_time_unit_at_end(const std::string& name) {
-  const std::vector<std::string> words = title_words(name);
-  if (words.size() < 2) return {};
-  if (is_other_time_unit(words.back())) return words.back();
-  return scan_number(words.back()) && parse_scaled_unit(QuantityKind::duration, words.back()) ? "_" + words.back() : "";
+bool is_word_of(const Column& column, const std::string& word) {
+  const std::string key = folded(word);
+  return std::ranges::count(column.words, key) + std::ranges::count(column.words_with_unit, key) > 0 ||
+         std::ranges::any_of(column.titles, [&](const std::string& title) { return title_has(title, {key}); });
+}
+
+/// True for a word such as `x1000` or `10ms`.
+bool is_factor_word(const std::string& word) {
+  const std::optional<WrittenNumber> number = scan_number(word);
+  return number ? is_any_unit(number->suffix)
+                : word.starts_with('x') && word.size() > 2 && is_whole_number(word.substr(1));
+}
+
+/// Returns the words of a title that may say something about its scale. A usual title is the column's name as a whole.
+/// So is a chosen one, up to its last word that usual titles have too, or else up to a factor. So `wall_time` is a
+/// name, but `time_slots` is not.
+std::vector<std::string> words_beside_name(const Column& column, std::string title) {
+  if (const ColumnTitle parts = split_title(title); is_remark_word(parts.unit)) title = parts.name;
+  const std::size_t bracket = std::min(title.find_first_of("([{<"), title.size());
+  std::vector<std::string> words = title_words(title.substr(0, bracket));
+
+  if (position_among(column.titles, split_unit(title, column.kind).key) || (!column.chosen && column.words.empty())) {
+    words.clear();
+  } else if (column.chosen) {
+    const auto own =
+        std::find_if(words.rbegin(), words.rend(), [&](const auto& word) { return is_word_of(column, word); });
+    words.erase(words.begin(), own == words.rend() ? std::ranges::find_if(words, is_factor_word) : own.base());
+  }
+
+  for (std::string& word : title_words(title.substr(bracket))) words.push_back(std::move(word));
+  return words;
 }
 
 std::string unit_in_title(const Column& column, const std::string& title) {
   if (!has_known_units(column.kind)) return split_unit(title, column.kind).unit;
   return unit_stated_by(title, column.kind, !column.words.empty());
+}
+
+ColumnMatch match_with_unit(const Column& column, std::size_t position, int rank, const std::string& title) {
+  ColumnMatch match{position, rank, unit_in_title(column, title)};
+  match.unknown_word = unknown_title_word(column, title, match.unit);
+  return match;
 }
 
 std::optional<int> rank_of_choice(const Column& column, const std::string& chosen, const std::string& title,
@@ -209,8 +240,22 @@ std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_st
   const std::size_t closing = title.find_last_of(")]");
   const std::string name = parts.name + std::string(closing == title.npos ? "" : title.substr(closing + 1));
   if (std::string unit = unit_outside_brackets(name, kind, is_statistic); !unit.empty()) return unit;
-  if (!doubtful.empty()) return doubtful;
-  return unknown.empty() && kind == QuantityKind::duration ? unknown_time_unit_at_end(name) : unknown;
+  return doubtful.empty() ? unknown : doubtful;
+}
+
+std::string unknown_title_word(const Column& column, const std::string& title, const std::string& unit) {
+  const std::vector<std::string> words = words_beside_name(column, title), of_unit = title_words(unit);
+  std::string unknown;
+  for (std::size_t i = 0; i < words.size(); i++) {
+    const std::string& word = words[i];
+    if (folded(word) == "since") break;  // The rest is the origin of the times, such as a date.
+    const bool counts_ways = i + 1 < words.size() && folded(words[i + 1]) == "way";
+    if (counts_ways || is_remark_word(word) || is_word_of(column, word) || std::ranges::count(of_unit, word) > 0)
+      continue;
+    if (std::ranges::any_of(word, is_digit)) return word;
+    unknown = word;
+  }
+  return unknown;
 }
 
 bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted) {
@@ -235,7 +280,7 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
     if (!chosen || !rank) continue;
     std::string unit = title_key(title) == title_key(*chosen) ? "" : split_title(*chosen).unit;
     if (!unit.empty() && has_known_units(columns[i].kind)) unit = unit_in_brackets(columns[i].kind, unit);
-    matches.push_back({i, *rank, unit.empty() ? unit_in_title(columns[i], title) : unit});
+    matches.push_back(unit.empty() ? match_with_unit(columns[i], i, *rank, title) : ColumnMatch{i, *rank, unit});
   }
 
   const std::size_t choices = matches.size();
@@ -245,7 +290,7 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
     };
     if (columns[i].chosen || std::ranges::any_of(std::span(matches).first(choices), claims)) continue;
     if (const std::optional<int> rank = rank_of_title(columns[i], title))
-      matches.push_back({i, *rank, unit_in_title(columns[i], title)});
+      matches.push_back(match_with_unit(columns[i], i, *rank, title));
   }
   return matches;
 }

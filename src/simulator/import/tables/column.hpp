@@ -55,7 +55,8 @@ inline std::string choice_option(const std::string& name) {
 struct ColumnMatch {
   std::size_t column = 0;  ///< position among the declared columns
   int rank = 0;
-  std::string unit{};  ///< as the title or the user's choice writes it
+  std::string unit{};          ///< as the title or the user's choice writes it
+  std::string unknown_word{};  ///< see unknown_title_word(); empty if the user's choice gives the unit
 };
 
 /// The declared columns for which the title can stand. A title that the user has chosen for one column stands for no
@@ -82,7 +83,12 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind);
 /// known one, but other text than a remark in brackets. In a statistic, any word can be the unit: `rtt_ms_avg`.
 std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_statistic);
 
-/// Whether one of the title's words, which `_`, spaces or capitals separate, is among these words in lower case.
+/// Returns a word of the title that is neither the column's name, nor a part of `unit`, nor a remark such as `median`.
+/// It prefers one with a digit. The result is empty if every word is understood.
+std::string unknown_title_word(const Column& column, const std::string& title, const std::string& unit);
+
+/// Whether one of the title's words, which punctuation, spaces or capitals separate, is among these words in lower
+/// case.
 bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted);
 
 enum class TimeSpan : std::uint8_t { unstated, one_way, round_trip };

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 #include <vector>
 
+#include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "core/time.hpp"
 #include "core/units.hpp"
@@ -47,16 +49,27 @@ std::optional<ScaledUnit> step_of_rate(std::string_view written) {
   return ScaledUnit{"ns", static_cast<std::uint64_t>(std::llround(step_ns))};
 }
 
-/// Words in brackets that say which values a column has, and nothing about their scale.
-bool is_remark_word(const std::string& word) {
-  const std::string key = title_key(word);
-  const bool is_percentile = key.size() > 1 && key[0] == 'p' && is_whole_number(key.substr(1));
-  return is_percentile || word == "0-1" ||
-         is_one_of(key, {"avg",     "average",  "mean",     "median",    "min",    "minimum", "max",
-                         "maximum", "one",      "two",      "way",       "oneway", "twoway",  "owd",
-                         "round",   "trip",     "rtt",      "roundtrip", "utc",    "gmt",     "local",
-                         "unix",    "epoch",    "time",     "timestamp", "in",     "since",   "from",
-                         "to",      "optional", "measured", "fraction",  "ratio",  "twice",   "half"});
+/// Returns true if the word, in lower case, is among the words of a list that has a space on both sides of each.
+bool is_listed_word(std::string_view list, const std::string& word) {
+  return !word.empty() && word.find(' ') == std::string::npos && list.find(" " + word + " ") != std::string_view::npos;
+}
+
+/// Whether the text names what plain numbers count or measure, without any multiple: `EUR`, `kg` or `EUR/km`.
+bool is_plain_measure(const std::string& text) {
+  constexpr std::string_view kMeasures =
+      " # n no count number unit units item items pcs pieces point points credit credits score token tokens request "
+      "requests task tasks job jobs core cores cpu cpus slots seats people dollar dollars euro euros aud brl cad czk "
+      "dkk hkd krw mxn nok nzd pln sek sgd zar btc eth mm cm km mi miles ft metres meters m² m³ m2 m3 g kg lb lbs tons "
+      "tonnes l ml litres liters day days week weeks month months year years °c °f ° deg degrees v w kw wh kwh mwh j "
+      "hz mhz ghz db dbm mph tb pts ";
+  for (const std::string_view divider : {"/", "per ", "PER "})
+    if (const std::size_t at = text.find(divider); at != std::string::npos)
+      return (at == 0 || is_plain_measure(trimmed(text.substr(0, at)))) &&
+             is_plain_measure(trimmed(text.substr(at + divider.size())));
+
+  // A capital `M` or `T` stands for a multiple.
+  return is_listed_word(kMeasures, folded(text)) || text == "m" || text == "t" || is_currency(text) ||
+         is_any_unit(text);
 }
 
 /// Splits at spaces. A comma or a semicolon ends a phrase, unless a digit follows it.
@@ -84,7 +97,7 @@ CellError unknown_unit_error(QuantityKind kind, Location at, const std::string& 
   if (kind == QuantityKind::size) known = "B, kB, MB, GB, KiB, MiB, GiB";
   if (kind == QuantityKind::bandwidth) known = "bps, kbps, Mbps, Gbps, Tbps";
   if (kind == QuantityKind::speed) known = "f, kf, Mf, Gf, Tf";
-  return {at, problem, fmt::format("add a unit in brackets to the title, or to its name in `columns`: {}", known)};
+  return {at, problem, fmt::format("add a unit in brackets to its name in `columns`, or correct the title: {}", known)};
 }
 
 }  // namespace
@@ -94,6 +107,21 @@ std::string ScaledUnit::text() const {
   // A further zero keeps `1.125` from being read as a number with a separator of thousands.
   if (const auto number = scan_number(factor); number && number->mark == WrittenNumber::Mark::ambiguous) factor += '0';
   return factor == "1" ? name : factor + name;
+}
+
+bool is_remark_word(const std::string& word) {
+  constexpr std::string_view kRemarks =
+      " avg average mean median min minimum max maximum peak typical percentile measured observed estimated expected "
+      "requested allocated used actual total net gross base raw optional one two way oneway twoway owd round trip rtt "
+      "roundtrip twice half e2e end ipv4 ipv6 icmp tcp udp link edge hop path network propagation prop between site "
+      "sites region regions source src destination dst target matrix table utc gmt local unix epoch time timestamp "
+      "at in of since from to fraction ratio value id name ";
+  const std::string key = title_key(word);
+  const std::string rank = key.starts_with('p')  ? key.substr(1)
+                           : key.ends_with("th") ? key.substr(0, key.size() - 2)
+                                                 : "";
+  const bool is_range = (word.starts_with("0-") || word.starts_with("1-")) && is_whole_number(word.substr(2));
+  return is_whole_number(rank) || is_range || is_listed_word(kRemarks, key);
 }
 
 bool has_known_units(QuantityKind kind) {
@@ -135,14 +163,26 @@ std::string unit_in_brackets(QuantityKind kind, const std::string& text) {
   return has_only_remarks ? "" : text;
 }
 
-bool is_other_time_unit(std::string_view word) {
-  constexpr std::array kEndings{"second",  "seconds",  "seconde", "secondes", "secondi", "sek",
-                                "sekunde", "sekunden", "segundo", "segundos", "секунд",  "秒"};
-  const std::string lower = folded(word);
-  if (standard_unit(QuantityKind::duration, word)) return false;
-  return is_one_of(lower, {"ps", "ticks", "cycles", "jiffies", "days", "weeks", "minuten", "minutos", "stunden",
-                           "heures", "horas", "мс", "мкс"}) ||
-         std::ranges::any_of(kEndings, [&](const char* ending) { return lower.ends_with(ending); });
+ScaledUnit unit_of_plain_numbers(const std::string& written) {
+  constexpr std::size_t kUnitBytesMax = 100;
+  const auto is_remark = [](const std::string& word) { return is_remark_word(word) && !is_any_unit(word); };
+  std::vector<std::string> words;
+  for (const std::vector<std::string>& phrase : phrases_in_brackets(written))
+    std::ranges::remove_copy_if(phrase, std::back_inserter(words), is_remark);
+  const std::string text = join_text(words, " ");
+  if (text.empty() || text == "1") return {};
+
+  // Only a power of ten is a factor, because the number in `2024 USD` is a year.
+  const std::optional<WrittenNumber> number = scan_number(text);
+  const std::optional<ScaledUnit> unit = number ? unit_with_factor(*number) : ScaledUnit{text};
+  const std::string digits = unit ? std::to_string(unit->digits) : "";
+  if (unit && digits.starts_with('1') && digits.find_last_not_of('0') == 0 && text.size() <= kUnitBytesMax &&
+      is_plain_measure(unit->name))
+    return *unit;
+  throw TableError(fmt::format(
+      "the title has the unknown unit `{}`; write `(1)` to keep the numbers, or a factor as in `(1000 EUR)`, "
+      "in the title or after its name in `columns`",
+      written));
 }
 
 ResolvedUnit resolve_unit(const UnitStatements& statements) {
@@ -154,6 +194,14 @@ ResolvedUnit resolve_unit(const UnitStatements& statements) {
 
   if (!statements.option_unit.empty() && (statements.option_is_first || !unit))
     return {Origin::stated, statements.option_unit};
+
+  // A number in the title may be a factor of any unit. Another word matters only where the default would apply.
+  const auto unknown_word_error = [&] {
+    return unknown_unit_error(kind, statements.at,
+                              fmt::format("`{}` has the unknown word `{}`, which may be a unit or a factor",
+                                          statements.title, statements.unknown_word));
+  };
+  if (std::ranges::any_of(statements.unknown_word, is_digit)) throw unknown_word_error();
   if (unit) return {Origin::stated, unit->text()};
 
   const CaptionVerdict verdict = unit_of_captions(statements.captions, statements.first_data_line, kind);
@@ -163,6 +211,7 @@ ResolvedUnit resolve_unit(const UnitStatements& statements) {
   if (!verdict.unit.empty()) return {Origin::caption, verdict.unit};
 
   if (statements.default_unit.empty()) return {};
+  if (!statements.unknown_word.empty()) throw unknown_word_error();
   if (!verdict.unclear.empty())
     throw unknown_unit_error(kind, verdict.unclear_at,
                              fmt::format("the text has `{}`, which may be the unit of the table", verdict.unclear));

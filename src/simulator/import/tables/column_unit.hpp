@@ -1,9 +1,10 @@
 // Decides in which unit the plain numbers of a column are read. A column of times, sizes, rates or shares has its unit
 // from resolve_unit(), whichever reader reads it.
 //
-// Text in brackets is refused as an unknown unit, unless it is a factor, a remark such as `(median)`, or stands beside
-// a known unit. So are `delay_ticks` and a caption `in Sekunden`. A power of ten before a currency multiplies, whereas
-// `(kEUR)`, `(thousands)`, `($000)` and `(2024 USD)` are refused.
+// Every word of a title must be understood, because no list has all the units that users write. An unknown word is
+// refused if it has a digit (`delay_ms_x10`), or if nothing states the unit (`delay_ticks`). Brackets hold a unit, its
+// factor, or remarks such as `median`. A power of ten before a currency multiplies, whereas `(kEUR)`, `(thousands)`,
+// `($000)` and `(2024 USD)` are refused.
 #pragma once
 
 #include <cstdint>
@@ -37,8 +38,12 @@ std::optional<ScaledUnit> parse_scaled_unit(QuantityKind kind, std::string_view 
 /// such as `median`. Any other text is returned whole, as an unknown unit.
 std::string unit_in_brackets(QuantityKind kind, const std::string& text);
 
-/// Whether a word outside brackets is evidently a unit of time, but not a standard one: `ticks`, `Sekunden`.
-bool is_other_time_unit(std::string_view word);
+/// Whether a word of a title says which values its column has, and nothing about their scale: `median`, `link`.
+bool is_remark_word(const std::string& word);
+
+/// Returns the unit of costs, counts or facts under a title with this text in brackets: a currency or a common measure
+/// such as `kg`, perhaps with a power of ten. Throws TableError, without a position, for any other unit.
+ScaledUnit unit_of_plain_numbers(const std::string& written);
 
 /// What a file and the options say about the unit of one column.
 struct UnitStatements {
@@ -46,6 +51,7 @@ struct UnitStatements {
   std::string title{};  ///< the title, and its place, for messages
   Location at{};
   std::string written{};         ///< the unit in the title, the row of units or `columns`; empty if there is none
+  std::string unknown_word{};    ///< a word of the title that is not understood
   bool may_be_remark = false;    ///< the title is a label too, so an unknown unit yields to that of a caption
   bool counts_steps = false;     ///< `25 fps` is a unit
   std::string option_unit{};     ///< the value of an option such as `time_unit`, if it is set

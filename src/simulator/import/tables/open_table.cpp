@@ -145,7 +145,7 @@ void add_open_columns(std::vector<Column>& columns, const TableRows& rows, const
 class OpenCells {
  public:
   OpenCells(Table& table, std::size_t columns, const TableRows& rows, FileReport& report)
-      : numbers_(rows.separator, SheetNumbers::IfAmbiguous::reject, report), columns_(columns) {
+      : numbers_(rows.separator, report), columns_(columns) {
     if (!rows.is_sheet()) numbers_.learn("0.5", 0);  // JSON has decimal points.
     for (std::size_t row = 0; row < table.size(); row++)
       for (std::size_t column = 1; column < columns; column++) learn(table.cell(row, column), columns_[column]);
@@ -159,14 +159,14 @@ class OpenCells {
 
     Table::Source& source = *cell.source;
     const std::string title_unit = source.match.unit.empty() ? split_title(source.title).unit : source.match.unit;
-    if (amount->unit.empty()) source.unit_used = unit_of_any_kind(title_unit).value_or("");
     try {
       const bool is_plain = amount->unit.empty() && amount->currency.empty();
+      if (is_plain) source.unit_used = unit_of_any_kind(unit_of_plain_numbers(title_unit).name).value_or("");
       std::string number =
           numbers_.quantity(amount->number, cell.at.line, QuantityKind::amount, is_plain ? title_unit : "");
       // An identifier keeps its leading zeros.
       if (is_whole_number(amount->number) && amount->number.ends_with(number)) number = amount->number;
-      return Value::scalar(number + (amount->unit.empty() ? source.unit_used : amount->unit), false, at);
+      return Value::scalar(number + (is_plain ? source.unit_used : amount->unit), false, at);
     } catch (const TableError& error) {
       throw CellError(cell.at, error.what());
     }

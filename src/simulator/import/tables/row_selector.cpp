@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "simulator/import/tables/row_labels.hpp"
 #include "simulator/import/tables/table.hpp"
 
 namespace conclave {
@@ -25,18 +26,18 @@ RowSelector::RowSelector(const TableRows& rows, const RowFilter& where, FileRepo
     IndexedColumn& column = columns_.emplace_back(IndexedColumn{table.find(i)->title, table.find(i)->at});
     for (std::size_t row = 0; row < table.size(); row++) {
       const std::string* cell = column.cells.emplace_back(table.cell(row, i).text);
-      column.rows_by_folded_text[cell ? folded(trimmed(*cell)) : ""].push_back(row);
+      column.rows_by_label[cell ? label_key(trimmed(*cell)) : ""].push_back(row);
     }
   }
 }
 
 std::vector<std::size_t> RowSelector::IndexedColumn::rows_with(const std::vector<std::string>& values) const {
   std::set<std::string> texts;
-  for (const std::string& value : values) texts.insert(folded(value));
+  for (const std::string& value : values) texts.insert(label_key(value));
 
   std::vector<std::size_t> rows;
   for (const std::string& text : texts)
-    if (const auto found = rows_by_folded_text.find(text); found != rows_by_folded_text.end())
+    if (const auto found = rows_by_label.find(text); found != rows_by_label.end())
       rows.insert(rows.end(), found->second.begin(), found->second.end());
   std::ranges::sort(rows);
   return rows;
@@ -65,7 +66,7 @@ std::vector<std::size_t> RowSelector::select(const RowFilter& where, FileReport&
     }
 
     for (const std::string& value : std::set(values.begin(), values.end()))
-      if (!column.rows_by_folded_text.contains(folded(value)))
+      if (!column.rows_by_label.contains(label_key(value)))
         report.notes.push_back(fmt::format("`where`: no row has `{}` as `{}`", value, title));
     report.columns.push_back({column.title, "filter", ""});
     kept = std::move(matching);

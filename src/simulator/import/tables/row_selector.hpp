@@ -28,7 +28,7 @@ class RowSelector {
     std::string title;
     Location at;
     std::vector<const std::string*> cells{};  ///< A cell is null if a record lacks the member.
-    std::map<std::string, std::vector<std::size_t>> rows_by_folded_text{};
+    std::map<std::string, std::vector<std::size_t>> rows_by_label{};
 
     /// Returns the ascending positions of the rows that have one of the values.
     std::vector<std::size_t> rows_with(const std::vector<std::string>& values) const;

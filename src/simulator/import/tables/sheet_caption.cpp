@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <set>
 
@@ -46,6 +47,16 @@ std::vector<std::string_view> caption_words(std::string_view text) {
   return words;
 }
 
+/// Whether a word is evidently a unit of time, but not a standard one. Unlike a title, a caption is prose such as
+/// `measured in May`, so its unknown words cannot all be refused.
+bool is_other_time_unit(std::string_view word) {
+  const std::string lower = folded(word);
+  const auto is_in_word = [&](const char* stem) { return lower.find(stem) != std::string::npos; };
+  return !standard_unit(QuantityKind::duration, word) &&
+         (std::ranges::any_of(std::array{"second", "sekund", "segundo", "секунд", "秒"}, is_in_word) ||
+          is_one_of(lower, {"ps", "ticks", "cycles", "days", "weeks", "minuten", "minutos", "stunden", "мс", "мкс"}));
+}
+
 /// Returns what stands in the place of a unit of time but cannot be taken for one: `in ticks`, `unit: slots`, or the
 /// brackets of `RTT (min)` and `RTT (10 ms)`, which may be a statistic and a period.
 std::string unclear_time_unit(const std::string& text) {
@@ -55,6 +66,7 @@ std::string unclear_time_unit(const std::string& text) {
       !before.empty() && (is_about_time(before.back()) || title_has(before.back(), {"trip", "trips", "duration"}));
   if (follows_time && parts.unit != "US" && parse_scaled_unit(QuantityKind::duration, parts.unit)) return parts.unit;
   if (parts.unit.find(' ') == std::string::npos && is_other_time_unit(parts.unit)) return parts.unit;
+  if (words.size() == 1 && is_other_time_unit(words.front())) return std::string(words.front());
 
   for (std::size_t i = 1; i < words.size(); i++) {
     const std::string previous = folded(words[i - 1]);

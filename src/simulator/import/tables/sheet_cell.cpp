@@ -145,10 +145,13 @@ ColumnTitle split_title(std::string_view title) {
     if (bracket == 0) title.remove_prefix(1);
   }
 
-  const std::size_t bracket = text.find_last_of("([");
+  // Braces and angle brackets count only at the end of a name, because they also enclose cells such as `<NA>`.
+  const std::size_t brace = text.ends_with('}') ? text.rfind('{') : text.ends_with('>') ? text.rfind('<') : 0;
+  const std::size_t bracket = brace > 0 && brace != std::string::npos ? brace : text.find_last_of("([");
   if (bracket == std::string::npos) return {trimmed(text), ""};
   const std::string rest = text.substr(bracket + 1);
-  return {trimmed(text.substr(0, bracket)), trimmed(rest.substr(0, rest.find_first_of(")]")))};
+  return {trimmed(text.substr(0, bracket)),
+          trimmed(rest.substr(0, rest.find_first_of(bracket == brace && brace > 0 ? "}>" : ")]")))};
 }
 
 std::string unit_in_cell(const std::string& cell) {

@@ -49,7 +49,7 @@ struct ColumnTitle {
   std::string unit;  ///< empty if the title has no brackets
 };
 
-/// Splits `Within (min)` or `Within [min]` at its last opening bracket.
+/// Splits `Within (min)`, `Within [min]` or `Within {min}` at its last opening bracket.
 ColumnTitle split_title(std::string_view title);
 
 /// Returns the unit in a cell of a row of units below the header, without brackets. It is empty if there is none.

@@ -38,35 +38,12 @@ DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark, const
   return {std::move(digits), exponent + unit.exponent};
 }
 
-/// Whether a folded unit is a multiple of a currency in words or letters, such as `keur`, `$000` or `thousands`.
-bool is_named_multiple(std::string_view unit) {
-  if (is_one_of(unit, {"thousands", "millions", "cents"})) return true;
-  for (const std::string_view scale : {"k", "t", "m", "mio", "mio.", "bn", "000", "'000", "000s", "1000", "x1000",
-                                       "thousand", "thousands", "thousands of", "million", "millions", "millions of"}) {
-    if (unit.starts_with(scale) && is_currency(trimmed(unit.substr(scale.size())))) return true;
-    if (unit.ends_with(scale) && is_currency(trimmed(unit.substr(0, unit.size() - scale.size())))) return true;
-  }
-  return false;
-}
-
-/// Money has no unit in a run, so only the factor of `1000 EUR` counts. It must be a power of ten, because the number
-/// in `2024 USD` is a year. Any other text in brackets leaves the numbers as they are.
-ScaledUnit factor_of_money(const std::string& title_unit) {
-  std::string unit = folded(title_unit);
-  if (unit.starts_with("in ")) unit.erase(0, 3);
-
-  const std::optional<WrittenNumber> number = scan_number(unit);
-  if (number && is_currency(number->suffix)) {
-    const std::optional<ScaledUnit> factor = parse_scaled_unit(QuantityKind::other, unit);
-    const std::string digits = factor ? std::to_string(factor->digits) : "";
-    if (factor && digits.starts_with('1') && digits.find_last_not_of('0') == 0)
-      return {"", factor->digits, factor->exponent};
-  } else if (!is_named_multiple(unit)) {
-    return {};
-  }
-  throw TableError(fmt::format(
-      "the title has the unknown unit `{}`; write a factor as in `(1000 EUR)`, or remove the unit to keep the numbers",
-      title_unit));
+TableError ambiguous_number(const WrittenNumber& number, const std::string& cell) {
+  const char written = number.mantissa[number.mantissa.find_first_of(".,")];
+  return TableError(fmt::format(
+      "`{0}` is ambiguous: it can mean {1} or {2}; write `{3}{4}0` or `{3}0`, which decides for the whole table", cell,
+      magnitude_of(number, '\0').text(), magnitude_of(number, written).text(), number.mantissa,
+      written == '.' ? ',' : '.'));
 }
 
 /// The decimal mark of the programs that write this separator. It is 0 for a tab, which is common with both marks.
@@ -115,18 +92,6 @@ void SheetNumbers::note_unusual_mark(const WrittenNumber& number, const std::str
                    mark == '.' ? with_point_ : with_comma_));
 }
 
-char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line) {
-  const char written = number.mantissa[number.mantissa.find_first_of(".,")];
-  const std::string whole = magnitude_of(number, '\0').text(), fraction = magnitude_of(number, written).text();
-  const std::string problem = fmt::format("`{}` is ambiguous: it can mean {} or {}", cell, whole, fraction);
-  const std::string advice = fmt::format("write `{}` or `{}0`", whole, number.mantissa);
-
-  const bool thousands = separator_ == ',' && with_comma_.empty();
-  if (!thousands && policy_ == IfAmbiguous::reject) throw TableError(fmt::format("{}; {}", problem, advice));
-  warn("ambiguous", line, fmt::format("{}, and is read as {}; {}", problem, thousands ? whole : fraction, advice));
-  return thousands ? '.' : written;
-}
-
 std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, QuantityKind kind,
                                    const std::string& title_unit) {
   const bool strict = kind != QuantityKind::other && kind != QuantityKind::amount;
@@ -159,13 +124,18 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
 
   const bool may_be_money = plain || kind == QuantityKind::amount;
   std::optional<ScaledUnit> written = ScaledUnit{number->suffix};
-  if (number->suffix.empty() && !title_unit.empty())
-    written = may_be_money ? factor_of_money(title_unit) : parse_scaled_unit(kind, title_unit);
+  if (number->suffix.empty() && !title_unit.empty() && may_be_money) {
+    written = unit_of_plain_numbers(title_unit);
+    written->name.clear();  // Such numbers have no unit in a run, so only the factor counts.
+  } else if (number->suffix.empty() && !title_unit.empty()) {
+    written = parse_scaled_unit(kind, title_unit);
+  }
   if (!written) throw TableError(fmt::format("the title has the unknown unit `{}`", title_unit));
 
   note_unusual_mark(*number, cell, line);
   const char mark = decimal_mark(*number);
-  const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line), *written);
+  if (mark == 0) throw ambiguous_number(*number, cell);
+  const DecimalNumber value = magnitude_of(*number, mark, *written);
   const std::string sign = number->negative && !value.is_zero() ? "-" : "";
   const std::optional<std::string> unit = plain ? std::string() : standard_unit(kind, written->name);
   if (!unit) return sign + value.text() + written->name;

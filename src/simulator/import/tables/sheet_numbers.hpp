@@ -16,12 +16,8 @@ namespace conclave {
 
 class SheetNumbers {
  public:
-  /// The treatment of `1.234` if neither the separator nor another number shows the decimal mark.
-  enum class IfAmbiguous { reject, assume_decimals };
-
   /// Borrows `report`. Each kind of warning or note is added once.
-  SheetNumbers(char separator, IfAmbiguous policy, FileReport& report)
-      : separator_(separator), policy_(policy), report_(report) {}
+  SheetNumbers(char separator, FileReport& report) : separator_(separator), report_(report) {}
 
   /// Learns the decimal mark from a cell. Call it for all numeric cells before the first call of quantity().
   void learn(const std::string& cell, std::size_t line);
@@ -40,14 +36,12 @@ class SheetNumbers {
  private:
   /// Returns `.` or `,`, or 0 if the table does not show the decimal mark.
   char decimal_mark(const WrittenNumber& number) const;
-  char assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
   void note_unusual_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
   double approximate(const std::string& cell) const;
   void warn(std::string_view topic, std::size_t line, const std::string& message);
   void note(std::string_view topic, std::size_t line, const std::string& message);
 
   char separator_;
-  IfAmbiguous policy_;
   FileReport& report_;
   std::set<std::string_view> reported_;
   std::string with_point_, with_comma_;  ///< the first unambiguous number with each decimal mark

@@ -143,7 +143,7 @@ Table::Table(const TableRows& rows, std::span<const Column> columns, FileReport&
       columns_(columns),
       report_(report),
       rules_(rules),
-      numbers_(rows.separator, rules.ambiguous, report),
+      numbers_(rows.separator, report),
       sources_(columns.size()) {
   bind_titles();
   if (!rows_.is_sheet()) {
@@ -184,7 +184,7 @@ void Table::bind_titles() {
     std::ranges::stable_sort(sources, std::greater(), [](const Source& source) { return source.match.rank; });
 }
 
-/// Where a guess is allowed, a decimal comma counts in any column. A point there may belong to an address.
+/// A point in an unread column may belong to an address or a date, so only a single one between tabs counts.
 void Table::check_numbers() {
   std::vector<std::size_t> numeric;
   for (std::size_t i = 0; i < columns_.size(); i++)
@@ -192,9 +192,10 @@ void Table::check_numbers() {
 
   for (const SheetRow& row : rows_.rows) {
     for (const std::size_t index : numeric) numbers_.learn(row.cell(index), row.line);
-    if (numeric.empty() || rules_.ambiguous == SheetNumbers::IfAmbiguous::reject) continue;
+    if (numeric.empty() || !rules_.any_column_shows_mark) continue;
     for (const std::string& cell : row.cells)
-      if (cell.find(',') != std::string::npos) numbers_.learn(cell, row.line);
+      if (cell.find(',') != std::string::npos || (rows_.separator == '\t' && std::ranges::count(cell, '.') == 1))
+        numbers_.learn(cell, row.line);
   }
 
   numbers_.check_totals(rows_.rows, numeric, report_.notes);
@@ -365,6 +366,7 @@ const ResolvedUnit& Table::unit_of(Source& source) {
                     .title = source.title,
                     .at = source.at,
                     .written = source.match.unit,
+                    .unknown_word = source.match.unknown_word,
                     .counts_steps = column.kind == QuantityKind::duration && !column.unit_option.empty(),
                     .option_unit = column.option_unit ? smallest_unit_text(column.kind, *column.option_unit) : "",
                     .option_is_first = column.option_unit_first,
@@ -399,6 +401,12 @@ std::string Table::quantity(const Cell& cell) {
   const bool plain = is_number(*cell.text), needs_unit = !example_unit(kind).empty();
   const std::string& unit = plain && has_known_units(kind) ? unit_of(source).text : source.match.unit;
   if (plain && source.unit_used.empty()) source.unit_used = unit;
+  if (plain && (kind == QuantityKind::number || kind == QuantityKind::integer) &&
+      std::ranges::any_of(source.match.unknown_word, is_digit))
+    throw CellError(
+        source.at,
+        fmt::format("`{}` has the unknown word `{}`, which may be a factor", source.title, source.match.unknown_word),
+        "add `(1)` to its name in `columns` to keep the numbers, or correct the title");
 
   // An amount of any other kind keeps only the unit in its cell.
   std::string written = at_cell(cell, [&] {
@@ -409,7 +417,9 @@ std::string Table::quantity(const Cell& cell) {
 }
 
 std::uint32_t Table::count(const Cell& cell, std::string_view things, std::uint32_t most) {
-  const std::string digits = is_whole_number(*cell.text) ? *cell.text : quantity(cell), shown = cut_off(*cell.text, 60);
+  const ColumnMatch& title = cell.source->match;
+  const bool is_plain = is_whole_number(*cell.text) && title.unit.empty() && title.unknown_word.empty();
+  const std::string digits = is_plain ? *cell.text : quantity(cell), shown = cut_off(*cell.text, 60);
   if (!is_whole_number(digits))
     throw CellError(cell.at, fmt::format("found `{}`, expected a whole number of {}, 0 or more", shown, things));
 
@@ -526,7 +536,8 @@ void Table::report_columns(std::string_view advice) {
     if (misspelt.contains(other.title) || std::ranges::any_of(rules_.redundant, is_end) ||
         title_has(other.title, {"id"}))
       continue;
-    if (is_datum(other.first_cell) || value == "true" || value == "false") noted.push_back(other.title);
+    if (scan_number(other.first_cell) || scan_timestamp(other.first_cell) || value == "true" || value == "false")
+      noted.push_back(other.title);
   }
 
   if (!noted.empty() && !rows_.log)

@@ -33,7 +33,7 @@ struct TableRules {
   /// The treatment of a row with text beyond the last title. A number there is always an error.
   enum class SurplusText : std::uint8_t { note, warn, reject };
   SurplusText surplus = SurplusText::note;
-  SheetNumbers::IfAmbiguous ambiguous = SheetNumbers::IfAmbiguous::reject;
+  bool any_column_shows_mark = false;  ///< The unread columns are measurements too, so their decimal marks count.
   /// Titles, or the ends of paths, that repeat what other columns say. They get no note.
   std::span<const std::string_view> redundant{};
 };
@@ -100,8 +100,8 @@ class Table {
   std::vector<TableRows::Other> unread() const;
   /// A part of an error that lists them, or says that the columns have only numbers.
   std::string other_titles() const;
-  /// Reports each column as read or unused. Notes unused ones that hold numbers, times or truth values, with the
-  /// `advice`, and titles that nearly name a column.
+  /// Reports each column as read or unused. Notes unused ones that begin with a number, a time or a truth value, with
+  /// the `advice`, and titles that nearly name a column.
   void report_columns(std::string_view advice = {});
 
  private:

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/text/byte_order_mark.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/scenario/load.hpp"
 #include "simulator/scenario/scenario_text.hpp"
@@ -22,7 +23,7 @@ class GivenScenario {
     if (file_ != "-") return;
     text_.resize(kScenarioBytesMax + 1);  // A longer input is refused like a file of that size.
     text_.resize(std::fread(text_.data(), 1, text_.size(), stdin));
-    if (text_.starts_with("\xef\xbb\xbf")) text_.erase(0, 3);
+    text_ = std::string(without_byte_order_mark(text_));
   }
   /// A scenario from the standard input is called `stdin`, and finds its platform file from the current folder.
   Loaded load(const Overrides& overrides = {}) const {

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "core/hash.hpp"
+#include "core/text/byte_order_mark.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 
 namespace conclave {
@@ -66,7 +67,7 @@ void read_from_disk(const std::filesystem::path& file, InputFile& input, bool ke
   } while (stream);
 
   if (stream.bad()) throw InputError(file, "cannot read to its end");
-  if (input.kind == InputKind::yaml && text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
+  if (input.kind == InputKind::yaml) text = std::string(without_byte_order_mark(text));
   if (keep_text) input.text = std::make_shared<const std::string>(std::move(text));
 }
 

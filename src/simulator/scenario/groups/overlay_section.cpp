@@ -8,6 +8,7 @@
 #include "core/groups/geography.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/import/graphs/edge_list.hpp"
+#include "simulator/import/tables/sheet_cell.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/overlay_generators.hpp"
 
@@ -195,7 +196,7 @@ class OverlayBuilder {
       if (i == table.ends[0] || i == table.ends[1]) continue;
       if (std::ranges::count(table.report.columns, table.header.title(i), &FileReport::Column::title) > 0) continue;
       report.unused.push_back(table.header.title(i));
-      if (!placed && !table.header.cell(i).empty() && is_datum(table.rows[0].cell(i)))
+      if (!placed && !table.header.cell(i).empty() && scan_number(table.rows[0].cell(i)))
         unused.push_back(table.header.cells[i]);
     }
 

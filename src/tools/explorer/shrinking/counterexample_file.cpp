@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "core/text/byte_order_mark.hpp"
 #include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "simulator/run/results/report.hpp"
@@ -62,8 +63,7 @@ Value accepted_warnings_of(const Value& document) {
 }  // namespace
 
 Value overridden_document(const fs::path& file, const std::vector<std::string>& set) {
-  std::string text = text_of_file(file);
-  if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
+  const std::string text(without_byte_order_mark(text_of_file(file)));
   Diagnostics none;  // the loader reports them
   Value document = parse_scenario(text, none).value_or(Value::map());
 
