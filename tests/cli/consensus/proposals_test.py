@@ -252,7 +252,7 @@ class Tables(BoardTest):
         settings = f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{x: '{condition}'}}}}"
         if code == USAGE:
             return self.error(*settings)
-        return " ".join(each["text"] for each in notes(self.simulate(*settings), "mismatched_condition"))
+        return " ".join(self.simulate(*settings)["warnings"])
 
     def test_another_unit_or_type_is_refused(self) -> None:
         for *case, advice in (("X (%)", "0.5|3|20", "<= 1", "both with `%`"), ("X (%)", "0.5|3|20", "<= 2", "both with `%`"),
@@ -267,13 +267,16 @@ class Tables(BoardTest):
 
     def test_a_sound_condition_is_no_warning(self) -> None:
         for case in (("X (%)", "0.5|20", "<= 1%"), ("X (%)", "0|20", "> 0"), ("X (kg)", "5|50", "<= 10"), ("x", "20|30", "<= 10"),
-                     ("x", "5|unknown", "<= 10"), ("x", "20250110|20260101", "20250101..20250630"), ("x", "v1..v2|v3", "v1..v2")):
+                     ("x", "5|unknown", "<= 10"), ("x", "20250110|20260101", "20250101..20250630"), ("x", "v1..v2|v3", "v1..v2"),
+                     ("x", "0.01|0", "<= 5%")):
             with self.subTest(case):
                 self.assertEqual("", self.mismatches(*case, OK))
+
+    def test_a_percentage_against_a_plain_number_is_refused_if_the_reading_matters(self) -> None:
         for case in (("x", "1%|20%", "<= 0.05"), ("x", "0.01|0.2", "<= 5%"), ("x", "0.97|0.99", ">= 95%"), ("x", "0|3|20", "<= 5%"),
                      ("x", "0%|1%|30%", "< 1"), ("x", "50|60|0", ">= 95%"), ("x", "0.5%|20%|150%", "<= 1")):
             with self.subTest(case):
-                self.assertIn("1 means 100%", self.mismatches(*case, OK))
+                self.assertIn("1 means 100%", self.mismatches(*case, USAGE))
 
     def test_the_widest_spreadsheet_loads_and_a_wider_table_is_refused(self) -> None:
         def write_table(facts: int) -> None:

@@ -103,11 +103,10 @@ class Designs(Comparison):
                 self.assertRegex(self.expect(USAGE, self.conclave("sweep", "plan", "sweep.yaml")).stderr,
                                  rf"(?s)sweep.yaml:\d+:\d+: error.*{re.escape(problem)}")
 
-    def test_plan_warns_of_lost_values_and_renamed_units(self) -> None:
+    def test_plan_warns_of_lost_values(self) -> None:
         whole = DESIGNS.replace("platform.star.latency: 6ms", "agents.a.workload: { requests: 2, every: 2s }")
         for more, warning in (("set: { agents.a.workload.rate: 4 }", "overrides a value that the design `far"),
-                              ("set: { agents.a.workload.start: 1s }", "^$"),
-                              ("metrics: { end: { path: 2 * sim_time_s, unit: ms } }", "only renames")):
+                              ("set: { agents.a.workload.start: 1s }", "^$")):
             self.write("sweep.yaml", f"{whole}{more}\n")
             self.assertRegex(self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stderr, warning)
 

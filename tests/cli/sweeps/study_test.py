@@ -107,11 +107,14 @@ class Shares(Study):
 
     def test_a_unit_converts_unless_the_arithmetic_may_have(self) -> None:
         units = {"a": ("performance.completed_share", "%"), "b": ("performance.completed_per_s", "messages/min"),
-                 "c": ("100 * performance.completed_share", "%"), "d": ("performance.offered", "letters")}
+                 "c": ("performance.completed_per_s * 200%", "messages/min"), "d": ("performance.offered", "letters"),
+                 "e": ("performance.completed_share / 200%", "%")}
         self.design(set={"agents.a.workload": {"rate": "5/s", "requests": 10}},
                     metrics={name: {"path": path, "unit": unit} for name, (path, unit) in units.items()})
-        self.assertRegex(self.run_sweep().stderr, "^[^\n]*only renames the unit of `c`[^\n]*\n$")
-        self.assertEqual([100, 300, 100, 10], [round(self.values(name, 0)[0], 6) for name in units])
+        self.assertEqual("", self.run_sweep().stderr)
+        self.assertEqual([100, 300, 600, 10, 50], [round(self.values(name, 0)[0], 6) for name in units])
+        for path, unit in ("100 * performance.completed_share", "%"), ("performance.latency_ns.mean * 2", "ms"):
+            self.assert_rejected("a factor that may convert it already", metrics={"m": {"path": path, "unit": unit}})
 
     def test_plan_rejects_verdicts_that_no_run_has(self) -> None:
         self.assert_rejected("did you mean `checks.delivery_integrity`?", metrics=["checks.delivery_integrty"])

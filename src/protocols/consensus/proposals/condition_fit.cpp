@@ -64,36 +64,23 @@ ProposalFact with_percent_toggled(const ProposalFact& fact) {
   return proposal_fact({}, fact.text.substr(0, fact.text.find_first_of(" %")));
 }
 
-/// `5%` may stand for 0.05, so a comparison whose digits alone would give another answer gets only a note. It is an
-/// error if the unit is in a title, or if a bound without `%` would mean more than 100%.
-void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
-                       Diagnostics& diagnostics, Advisories& found) {
-  const OfferedFact* example = nullptr;
-  bool is_mistake = false;
+/// `5%` may stand for 0.05, so a comparison is refused if its digits alone would give another answer, or if the `%` is
+/// only in a title.
+std::string percent_problem(const FactCondition& condition, std::span<const OfferedFact> values) {
   for (const OfferedFact& value : values) {
     if (!condition.differs_in_percent(*value.fact)) continue;
-    const bool digits_disagree = condition.allows(*value.fact) != condition.allows(with_percent_toggled(*value.fact));
-
-    is_mistake = is_mistake || value.has_percent_title ||
-                 (value.fact->text.ends_with('%') && condition.exceeds_one_without_percent());
-    if (digits_disagree || (!example && value.has_percent_title)) example = &value;
+    const bool is_allowed = condition.allows(*value.fact);
+    if (value.has_percent_title || is_allowed != condition.allows(with_percent_toggled(*value.fact)))
+      return fmt::format("{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it",
+                         offered_fact_text(value), is_allowed ? "meets" : "does not meet", condition.text());
   }
-  if (!example) return;
-
-  const std::string text = fmt::format(
-      "{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it", offered_fact_text(*example),
-      condition.allows(*example->fact) ? "meets" : "does not meet", condition.text());
-  if (is_mistake) {
-    diagnostics.error(at, text);
-  } else {
-    found.note("mismatched_condition", text, {{"fact", condition.fact()}});
-  }
+  return {};
 }
 
 }  // namespace
 
-Advisories check_condition_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
-                               Diagnostics& diagnostics) {
+void check_condition_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
+                         Diagnostics& diagnostics) {
   CONCLAVE_ASSERT(!values.empty());
 
   const bool has_only_numbers = std::ranges::all_of(values, is_offered_number);
@@ -104,16 +91,12 @@ Advisories check_condition_fit(const FactCondition& condition, std::span<const O
     diagnostics.error(at,
                       fmt::format("{}, which cannot be compared with `{}`", offered_fact_text(value), condition.text()),
                       std::string(remedy));
-    return {};
+    return;
   }
 
-  Advisories found;
-  if (const std::string problem = fact_type_problem(condition, values); !problem.empty()) {
-    diagnostics.error(at, problem);
-  } else {
-    check_percent_fit(condition, values, at, diagnostics, found);
-  }
-  return found;
+  std::string problem = fact_type_problem(condition, values);
+  if (problem.empty()) problem = percent_problem(condition, values);
+  if (!problem.empty()) diagnostics.error(at, problem);
 }
 
 }  // namespace conclave

@@ -17,8 +17,8 @@ struct OfferedFact {
   bool has_percent_title;
 };
 
-/// Reports an error, or returns at most one warning or note. Requires at least one value.
-Advisories check_condition_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
-                               Diagnostics& diagnostics);
+/// Reports at most one error. Requires at least one value.
+void check_condition_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
+                         Diagnostics& diagnostics);
 
 }  // namespace conclave

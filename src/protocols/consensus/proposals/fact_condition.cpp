@@ -123,16 +123,6 @@ bool FactCondition::differs_in_percent(const ProposalFact& fact) const {
   });
 }
 
-bool FactCondition::exceeds_one_without_percent() const {
-  // A strict bound is stored as the next number, so `> 1` must not count.
-  const auto exceeds_one = [](double bound) {
-    return std::isfinite(bound) && std::abs(bound) > std::nextafter(1.0, 2.0);
-  };
-  return std::ranges::any_of(alternatives_, [&](const Alternative& each) {
-    return each.range && !each.is_in_percent && (exceeds_one(each.range->low) || exceeds_one(each.range->high));
-  });
-}
-
 std::vector<std::string_view> FactCondition::texts_like_ranges() const {
   std::vector<std::string_view> texts;
   for (const Alternative& each : alternatives_) {

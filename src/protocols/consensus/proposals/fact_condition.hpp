@@ -27,8 +27,6 @@ class FactCondition {
   bool is_numeric() const;
   /// Returns true if `%` is written in only one of the fact and a number of the condition. Zero needs no unit.
   bool differs_in_percent(const ProposalFact& fact) const;
-  /// Returns true if a number of the condition has no `%`, and a magnitude above 1.
-  bool exceeds_one_without_percent() const;
   /// Returns the allowed texts that look like ranges or bounds, such as `2025-01-01..2025-06-30` or `≤ 10 kg`.
   std::vector<std::string_view> texts_like_ranges() const;
   const std::string& fact() const { return fact_; }

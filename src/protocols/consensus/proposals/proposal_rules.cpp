@@ -19,9 +19,6 @@ namespace {
 
 using OfferedFacts = std::map<std::string_view, std::vector<OfferedFact>>;
 
-/// Each warning or note is compared with the earlier ones, so their number is limited.
-constexpr std::size_t kConditionAdvisoriesMax = 20;
-
 void report_unknown_fact(const Value::Entry& entry, const OfferedFacts& facts, Location at, Diagnostics& diagnostics) {
   std::vector<std::string> names;
   for (const auto& [name, values] : facts) names.emplace_back(name);
@@ -31,16 +28,6 @@ void report_unknown_fact(const Value::Entry& entry, const OfferedFacts& facts, L
                                                 "{{ proposals: [{{ name: first, facts: {{ {}: VALUE }} }}] }}`",
                                                 entry.key)
                                   : suggestion(entry.key, names));
-}
-
-/// Keeps the first few advisories, and one that counts the others.
-std::vector<Advisory> first_condition_advisories(std::vector<Advisory> all) {
-  if (all.size() <= kConditionAdvisoriesMax + 1) return all;
-
-  const std::size_t others = all.size() - kConditionAdvisoriesMax;
-  all.erase(all.begin() + kConditionAdvisoriesMax + 1, all.end());
-  all.back().text = fmt::format("{} more conditions differ from their facts in the type or the unit", others);
-  return all;
 }
 
 void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const ConfiguredGroup> groups,
@@ -60,7 +47,6 @@ void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const Conf
         facts[fact.name].push_back({proposal.name, &fact, clients.percent_columns.contains(fact.name)});
   }
 
-  std::vector<Advisory> warnings, notes;
   for (const Value::Entry& entry : conditions->entries) {
     if (diagnostics.count() > kDiagnosticsMax) return;
     const Location at = entry.at == Location() ? replicas.place_of("context") : entry.at;
@@ -70,13 +56,8 @@ void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const Conf
       continue;
     }
 
-    const Advisories found = check_condition_fit(FactCondition(entry, diagnostics), values->second, at, diagnostics);
-    warnings.insert(warnings.end(), found.warnings.begin(), found.warnings.end());
-    notes.insert(notes.end(), found.notes.begin(), found.notes.end());
+    check_condition_fit(FactCondition(entry, diagnostics), values->second, at, diagnostics);
   }
-
-  for (const Advisory& each : first_condition_advisories(warnings)) diagnostics.warn(each.kind, each.text, each.values);
-  for (const Advisory& each : first_condition_advisories(notes)) diagnostics.note(each.kind, each.text, each.values);
 }
 
 void note_unoffered_proposals(const ConfiguredGroup& clients, Diagnostics& diagnostics) {

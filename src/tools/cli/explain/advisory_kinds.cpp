@@ -131,7 +131,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"main_not_started", AdvisoryLevels::either,
      "`on_start` has not returned, so `main` never ran. It is a note if a fault can explain that."},
     {"merged_losses", AdvisoryLevels::note, "Coded fragments were lost together.", "`messages`"},
-    {"mismatched_condition", AdvisoryLevels::note, "Only one of a condition and its fact is a percentage.", "`fact`"},
     {"mixed_figure", AdvisoryLevels::warning, "A sweep's figure can be drawn only if its list has a single entry."},
     {"mostly_excused", AdvisoryLevels::note, "The range excused most receipts of `coverage`.", "`cases`"},
     {"mostly_heartbeats", AdvisoryLevels::note,
@@ -176,7 +175,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "The simulation refused an operation of Python code. It warns if your own code needed something that is not "
      "simulated."},
     {"remembered_attacker", AdvisoryLevels::note, "An invariant fails only if it remembers an agent that now attacks."},
-    {"renamed_unit", AdvisoryLevels::warning, "The `unit` of a sweep's metric renames it without a conversion."},
     {"repeated_handler", AdvisoryLevels::note,
      "A durable layer has [run a waiting handler again](delivery-rules.md#transactions-and-restarts)."},
     {"repeated_option", AdvisoryLevels::note, "An override and the file set one option by two keys.",

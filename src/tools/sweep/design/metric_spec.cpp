@@ -136,15 +136,25 @@ void apply_metric_unit(MetricSpec& metric, const Value& written, Diagnostics& di
     return;
   }
 
-  const bool unknown =
-      known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
-  if (!by_hand && !unknown && metric.shape != MetricShape::histogram) {
-    metric.factor = *factor;
+  // A percentage in the arithmetic states the scale of a user's result.
+  const bool is_unknown = known == "1" && metric.shape != MetricShape::verdict &&
+                          std::ranges::any_of(metric.paths(), is_own) && metric.path.find('%') == std::string::npos;
+  const auto refuse = [&](std::string_view reason, std::string remedy) {
+    diagnostics.error(written.at,
+                      fmt::format("`{}` cannot be converted to `{}`, because {}", metric.name, unit, reason),
+                      std::move(remedy));
+  };
+
+  if (metric.shape == MetricShape::histogram) {
+    refuse("it is a histogram", "remove `unit`");
+  } else if (by_hand) {
+    refuse("its arithmetic has a factor that may convert it already",
+           "remove a factor that converts, and write any other as a percentage: `* 200%` doubles, and `/ 200%` halves");
+  } else if (is_unknown) {
+    refuse("its own unit is not known",
+           "write `PATH * 100%` if it is a plain number or a fraction, or `PATH * 1%` if it counts percent");
   } else {
-    diagnostics.warn(
-        "renamed_unit",
-        fmt::format("`unit: {}` only renames the unit of `{}`, because {}", unit, metric.name,
-                    by_hand ? "its arithmetic has a factor that may convert it already" : "that unit is not known"));
+    metric.factor = *factor;
   }
 }
 
