@@ -4,7 +4,7 @@ import unittest
 
 from link_rules_test import FILE, FLOWS, LinkRules, link, route
 from slow_links_test import RECEIVER, sender
-from support import USAGE
+from support import OK, USAGE
 
 CLUSTER = '<cluster id="c" prefix="host-" suffix="" radical="0-1" speed="1Gf" bw="1Gbps" lat="50us" %s/>'
 LOOPBACK = 'loopback_bw="1MBps" loopback_lat="100ms"'
@@ -32,10 +32,34 @@ class Profiles(Declarations):
             self.write_zone(2, link("cable"), "\n", part, route(0, 1, "cable"))
             self.assertRegex(self.refusal(), "line 3: the profile `slow.txt` does not exist")
 
+    def test_a_profile_without_numbers_is_refused(self):
+        self.write("slow.txt", "time bandwidth\n")
+        self.write_zone(2, link("cable", more='bandwidth_file="slow.txt"'), route(0, 1, "cable"))
+        self.assertRegex(self.refusal(), "cannot read a number in .* or in `slow.txt`")
+
     def test_a_trace_for_a_link_is_refused(self):
         self.write_zone(2, link("cable"), route(0, 1, "cable"), '<trace id="t" periodicity="-1">0 1000</trace>',
                         '<trace_connect kind="BANDWIDTH" trace="t" element="cable"/>')
         self.assertIn("`cable`; expected a `bandwidth_file`", self.refusal())
+
+
+class BadFiles(Declarations):
+    def validated(self, content, code=USAGE):
+        self.write("bad.xml", '<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">\n'
+                              f'<platform version="4.1">{content}</platform>')
+        self.write("s.yaml", f"platform: {{ file: bad.xml }}\nagents: [{sender()}, {RECEIVER}]")
+        return " ".join(self.expect(code, self.conclave("validate", "s.yaml")).stderr.split())
+
+    def test_what_simgrid_cannot_load_gets_its_cause(self):
+        nested = "".join(f'<zone id="z{level}" routing="Full">' for level in range(500)) + CLUSTER % "" + "</zone>" * 500
+        unrouted = '<zone id="z" routing="Dijkstra"><host id="host-0" speed="1Gf"/><host id="host-1" speed="1Gf"/></zone>'
+        for content, cause in ((nested, "line 2: elements are nested more than 100 deep"), (unrouted, "a host without a route"),
+                               (CLUSTER.replace("0-1", "0-2000000000") % "", "line 2: `radical` names 2000000001 hosts")):
+            self.assertIn(cause, self.validated(content))
+
+    def test_many_settings_take_linear_time(self):
+        settings = "".join(f'<prop id="other/{number:0100}" value="1"/>' for number in range(100_000))
+        self.validated(f"<config>{settings}</config>{CLUSTER % ''}", OK)
 
 
 class Loopbacks(Declarations):

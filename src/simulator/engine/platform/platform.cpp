@@ -15,6 +15,7 @@
 #include "simulator/engine/platform/plain_platform.hpp"
 #include "simulator/engine/platform/wifi_rates.hpp"
 #include "simulator/engine/platform/zones.hpp"
+#include "simulator/import/file_report.hpp"
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/sheet.hpp"
 #include "simulator/scenario/files/input_files.hpp"
@@ -175,6 +176,12 @@ PlatformText load(sg::Engine& engine, const std::filesystem::path& file, KeptPro
     if (const std::size_t at = message.find(copy); at != std::string::npos)
       message.replace(at, copy.size(), file.string());
     throw PlatformError(message);
+  } catch (const std::logic_error& error) {
+    close(memory);
+    if (!std::string_view(error.what()).starts_with("sto")) throw;  // std::stod() and its kind give only their name
+    throw PlatformError(
+        fmt::format("SimGrid cannot read a number in `{}`{}; each line of a profile has a time and a value",
+                    file.string(), tidied.profile_files.empty() ? "" : " or in " + listed_names(tidied.profile_files)));
   }
   close(memory);
   return tidied;

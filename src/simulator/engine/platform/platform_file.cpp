@@ -4,10 +4,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <cstdlib>
+#include <sstream>
 
 #include "core/text/join_text.hpp"
 #include "simulator/engine/platform/host_meter.hpp"
 #include "simulator/import/xml.hpp"
+#include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
 
@@ -45,12 +49,27 @@ class Tidier {
  private:
   static std::string value_of(pugi::xml_node element, const char* name) { return element.attribute(name).value(); }
 
-  static void note(std::vector<std::string>& list, std::string_view name) {
-    if (std::find(list.begin(), list.end(), name) == list.end()) list.emplace_back(name);
+  /// SimGrid would run out of memory, or overflow the stack of its parser.
+  void check_limits(pugi::xml_node element) const {
+    constexpr int kDepthMax = 100;
+    int depth = 0;
+    for (pugi::xml_node outer = element.parent(); outer.parent(); outer = outer.parent()) depth++;
+    if (depth > kDepthMax) document_.fail(element, fmt::format("elements are nested more than {} deep", kDepthMax));
+
+    if (!element.attribute("radical")) return;
+    std::istringstream ranges(value_of(element, "radical"));
+    double hosts = 0;
+    for (std::string range; std::getline(ranges, range, ',');) {
+      const std::string last = range.substr(range.find('-') + 1);  // A single number is its own last one.
+      hosts += std::abs(std::strtod(last.c_str(), nullptr) - std::strtod(range.c_str(), nullptr)) + 1;
+    }
+    if (hosts > kHostsMax)
+      document_.fail(element, fmt::format("`radical` names {:.0f} hosts; expected at most {}", hosts, kHostsMax));
   }
 
   /// Returns false for an element that is left out.
   bool take_in(pugi::xml_node element) {
+    check_limits(element);
     const std::string_view name = name_of(element);
     if (name == "trace_connect" && !connects(element)) return false;
     if (name == "trace" && !value_of(element, "file").empty()) take_profile_file(element, value_of(element, "file"));
@@ -67,7 +86,7 @@ class Tidier {
 
     if (name == "prop" && name_of(element.parent()) == "config") {
       const bool kept = keep_(id);
-      note(kept ? out_.settings : settings_, id);
+      if (seen_settings_.insert(id).second) (kept ? out_.settings : settings_).push_back(id);
       if (kept) out_.setting_values[id] = value_of(element, "value");
       return kept;
     }
@@ -131,6 +150,7 @@ class Tidier {
   const KeptProfiles profiles_;
   PlatformText out_;
   std::vector<std::string> settings_;
+  std::set<std::string> seen_settings_;
 };
 
 }  // namespace

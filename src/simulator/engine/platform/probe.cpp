@@ -142,6 +142,9 @@ std::vector<std::string> probe_in_child(const std::function<void()>& attempt) {
   if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_SUCCESS) return warnings;
   if (WIFEXITED(status) && WEXITSTATUS(status) == kRefused) throw PlatformError(text);
   const std::string reason = reason_in(text);
+  if (reason.starts_with("Segmentation fault"))
+    throw PlatformError(
+        "SimGrid crashes on it, as it does if a zone with Dijkstra's routing has a host without a route");
   throw PlatformError(reason.empty() ? "SimGrid cannot load it" : fmt::format("SimGrid cannot load it: {}", reason));
 }
 
