@@ -120,6 +120,14 @@ metrics: { slowest: { path: metrics.latency_ns.max, unit: ms }, sent: metrics.me
         self.edit_metrics()
         self.assertIn(" 0 runs done", self.run_sweep().stdout)
 
+    def test_slurm_finds_no_pattern_in_the_working_folder(self):
+        for file in list(self.folder.glob("*.yaml")):
+            self.write(f"100%j/{file.name}", file.read_text())
+        escaped = f"--output={self.folder}/100%%j/results/sweep.parts/slurm-"
+        self.folder /= "100%j"
+        self.command("submit", "--jobs", 2)
+        self.assertEqual([1, 1], [sum(word.startswith(escaped) for word in call) for call in self.submitted()])
+
     def test_status_says_why_parts_wait(self):
         self.command("submit", "--jobs", 2)
         self.write("queue", "local 101 1 PENDING PartitionTimeLimit\nlocal 101 2 PENDING PartitionTimeLimit\n")

@@ -79,7 +79,8 @@ std::optional<SlurmLog> log_of_part(const Submission& submission, const std::str
                                           {'A', job->id},
                                           {'a', std::to_string(part - offset)},
                                           {'x', options.find("job-name").value_or(sweep)}});
-    log.path = (std::filesystem::path(options.find("chdir").value_or("")) / log.path).string();
+    if (options.find("error") || options.find("output"))
+      log.path = (std::filesystem::path(options.find("chdir").value_or("")) / log.path).string();
     read_log_tail(log);
     if (log.state == SlurmLog::State::found) return log;
     if (!latest) latest = std::move(log);

@@ -296,7 +296,9 @@ class SweepSubmitter {
 
   /// The user's options come last, so that they override the defaults.
   std::vector<std::string> job_options(const std::string& name, const std::string& log) const {
-    std::vector<std::string> all{"--job-name=" + name, "--output=" + log_pattern(next_.journals, log),
+    // Slurm would put the working folder before a relative path, and replace patterns such as `%j` in it too.
+    std::vector<std::string> all{"--job-name=" + name,
+                                 "--output=" + log_pattern(fs::absolute(next_.journals).string(), log),
                                  "--open-mode=append", "--requeue"};
     for (std::string& word : sbatch_.words()) all.push_back(std::move(word));
     return all;
