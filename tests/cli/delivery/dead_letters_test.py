@@ -95,6 +95,13 @@ class RetryResultsTest(DeliveryTest):
         self.assertEqual(("fixed", "adaptive"), (schedules["producer"]["timer"], schedules["consumer"]["timer"]))
         self.assertEqual(200 * MS, schedules["consumer"]["least_ns"])  # a derived value
 
+    def test_a_lost_acknowledgement_adds_an_attempt_as_the_key_says(self):
+        scenario = pair(["exactly_once"], 1, "1s", exactly_once={"timeout": "100ms"})
+        result = self.simulate(scenario, faults=[{"link": "loss", "senders": "consumer", "until": "50ms"}])["outcome"]["delivery"]
+        self.assertLess(result["latency_ns"]["worst"], 50 * MS)
+        self.assertEqual(2, result["attempts"]["mean"])
+        self.assertIn("until it is acknowledged", unwrapped(self.conclave("explain", "outcome.delivery.attempts.mean").stdout))
+
     def test_the_distribution_of_attempts_does_not_depend_on_confirmations(self):
         retries = {"timeout": "100ms", "factor": 1, "jitter": "none", "attempts": 4}
         faults = [lose(1), lose(2, until="1150ms"), lose(3, until="2050ms"), lose(4, until="3050ms")]

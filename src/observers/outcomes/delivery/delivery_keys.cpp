@@ -49,8 +49,9 @@ std::vector<ResultKeys> delivery_timing_keys() {
        "null"},
       {moment_keys("complete_ns"), "latency of whole messages"},
       {moment_keys("attempts"),
-       "transmissions of a copy until its delivery, except for best-effort copies. Without `confirm`, they follow from "
-       "the retransmissions. Without a measured copy, the figures are null"},
+       "transmissions of a copy until it is acknowledged or given up, so a lost acknowledgement adds one. Best-effort "
+       "copies do not count. Without `confirm`, they follow from the retransmissions. Without a measured copy, the "
+       "figures are null"},
       {"attempts{distribution[]{attempts copies}}",
        "the copies for each number of attempts. Without `confirm`, it is approximate after a dead letter or a restart, "
        "because the retransmissions include the ordering layer's own messages"},
