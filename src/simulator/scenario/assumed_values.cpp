@@ -160,7 +160,7 @@ void AssumedValues::count_hosts(Draft& draft) {
     if (kind.value.entries.empty()) {
       const std::string links = fmt::format("with links of {} and {}", text(star.latency), text(star.bandwidth));
       words_.back() = fmt::format("a star of {} {}", words_.back(), links);
-      shown_.push_back("a star " + links);
+      shown_.push_back(fmt::format("a star {}, so {} between hosts", links, text(2 * star.latency)));
     }
   } else if (platform.cluster) {
     ClusterPlatform& cluster = *platform.cluster;

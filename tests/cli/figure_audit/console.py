@@ -12,7 +12,7 @@ SCALES = {**UNITS_NS, "h": 3600e9, "/s": 1, "/h": 1 / 3600, "%": 0.01, "B": 1, "
 NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))})(?!\w))?"
 
 # These are compared with the ledger's results, which recomputed_test.py recounts from the trace.
-WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
+WORK = ("^<completed> of <offered>", "<failed> failed", "<open> (?:open|lost)", "<cancelled> cancelled", "<expired> expired",
         "<refused> refused", "<rate> +<latency_ns.mean> +<latency_ns.p50> +<latency_ns.p99> +<latency_ns.max>",
         r"first completion <later_gap_ns> \(at <later_gap_from_ns>", r"<longest_gap_ns> \(at <longest_gap_from_ns>",
         "<excused> excused", "<left_out.byzantine> from Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
@@ -79,7 +79,7 @@ PHRASES = {
     "voting": ("<decided> of <polls> polls?", "<unanimous> unanimous, <> of them wrong",  # likewise
                "agreed on <agreed_by_replicas> results?, <> of them wrong"),
     "network": ("<sent> messages? sent", "<duplicated> duplicates?", "<delivered> delivered", "<dropped> dropped",
-                "<to_crashed> to crashed", "<in_flight> in flight", "· <bytes>(?= ·|$)",
+                "<to_crashed> ignored by crashed", "<in_flight> in flight", "· <bytes>(?= ·|$)",
                 "mean queueing delay [^·]*", "<> utilised"),  # the trace has no queues
 }
 # Rows that restate the scenario, or measure what is no event.

@@ -38,10 +38,21 @@ class Summary(CliTest):
     def test_the_summary_is_short_unless_verbose(self):
         short, full = (self.printed(SMALL, *flags) for flags in ((), ("--verbose",)))
         self.assertEqual((1, 9), (short.count("✔"), full.count("✔")))
-        self.assertRegex(short, r"✔ 9 checks pass: agreement, validity, integrity, progress, ")
+        self.assertRegex(short, r"✔ 9 checks pass\n")
         self.assertRegex(short, r"completed +throughput +mean latency.*\n    requests +3 of 3 +[\d.]+/s +[\d.]+ ms")
         for line in (r"fingerprint +(\w{32})\n", r"\n +results +(.*)\n", r"\n(PASS .*)\n$"):
             self.assertEqual(re.search(line, full)[1], re.search(line, short)[1])
+
+    def test_lost_messages_are_called_lost(self):
+        lossy = ("agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 50, every: 1ms } }]\n"
+                 "faults: [{ link: loss, probability: 50% }]\n")
+        said = self.conclave("run", self.write("a.yaml", lossy), "--no-trace").stdout
+        dropped = re.search(r"(\d+) dropped", said)[1]
+        self.assertRegex(said, rf"(?s)\n +{dropped} lost\n.*messages completed: {dropped} lost\n")
+        self.assertIn("so 1ms between hosts", said)
+
+        retried = lossy.replace("[traffic]", "[exactly_once, traffic]") + "stop_at: 60ms"
+        self.assertRegex(self.conclave("run", self.write("a.yaml", retried), "--no-trace").stdout, r"\n +\d+ open\n")
 
     def test_a_failure_says_what_was_required_and_what_happened(self):
         self.assertRegex(" ".join(self.printed(JOB, code=CHECK_FAILED).split()),

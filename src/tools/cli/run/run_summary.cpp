@@ -18,6 +18,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "simulator/run/causes/cause_summary.hpp"
+#include "simulator/run/causes/fault_list.hpp"
 #include "simulator/run/causes/run_causes.hpp"
 #include "simulator/run/judge/case_counts.hpp"
 #include "simulator/run/judge/shown_check.hpp"
@@ -128,7 +129,8 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
     counts += fmt::format(" ({} by agents to themselves)", metrics.messages_to_self);
   if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
   counts += fmt::format(": {} delivered", metrics.messages_delivered);
-  if (metrics.messages_to_crashed > 0) counts += fmt::format(" ({} to crashed agents)", metrics.messages_to_crashed);
+  if (metrics.messages_to_crashed > 0)
+    counts += fmt::format(" ({} ignored by crashed agents)", metrics.messages_to_crashed);
   if (metrics.dropped() > 0) counts += fmt::format(", {} dropped", metrics.dropped());
   if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
@@ -251,8 +253,12 @@ class SummaryLines {
   std::vector<std::string> paths_;
 };
 
-/// The verdict of the run without faults is left out if a check of this run shows the same text.
-std::string cause_test_text(const CauseTest& test, const Verdicts& verdicts, const SummaryLines& lines) {
+/// The verdict of the run without faults is left out if a check of this run shows the same text. An unfinished test is
+/// left out if there is no fault to test.
+std::string cause_test_text(const CauseTest& test, const Report& report, const SummaryLines& lines) {
+  const Verdicts& verdicts = report.verdicts;
+  if (test.findings.value("status", "") != "tested" && list_faults(report.scenario.resolved).empty()) return {};
+
   std::string out;
   for (const CauseTestLine& line : cause_summary(test.findings)) {
     const auto shows_it = [&](const CheckResult& check) { return verdict_of(check).text() == line.verdict; };
@@ -272,7 +278,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
         lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
 
   const std::optional<CauseTest>& test = report.explanation.cause_test;
-  if (test) out += cause_test_text(*test, report.verdicts, lines);
+  if (test) out += cause_test_text(*test, report, lines);
 
   std::vector<std::string> causes;
   for (const RunCause& cause : report.explanation.causes)
@@ -451,27 +457,13 @@ class RunSummary {
     return named == all.size() ? text : fmt::format("{} · and {} more", text, all.size() - named);
   }
 
-  /// Those without a line of their own. A checker that the scenario lists several times is named once. A long list is
-  /// cut to one line.
+  /// Counts the checks without a line of their own. The full summary names each.
   std::string passing_checks() const {
-    constexpr std::size_t kNamedMax = 12;
-    std::vector<std::string> names;
-    std::size_t count = 0;
-    for (const CheckResult& check : report_.verdicts.checks) {
-      if (has_own_line(check) || passes_as_promise(check)) continue;
-      count++;
-      if (std::ranges::find(names, check.name()) == names.end()) names.push_back(check.name());
-    }
+    const auto count = std::ranges::count_if(report_.verdicts.checks, [&](const CheckResult& check) {
+      return !has_own_line(check) && !passes_as_promise(check);
+    });
     if (count == 0) return {};
-    const std::string label = counted(count, "check passes", "checks pass") + ": ";
-    const std::size_t indent = 4 + label.size(), all = names.size();
-    std::string list = join_text(names, ", ");
-    while (all > kNamedMax && indent + list.size() > kConsoleColumns && names.size() > 1) {
-      names.pop_back();
-      list = fmt::format("{} and {}", join_text(names, ", "), counted(all - names.size(), "more checker"));
-    }
-    return wrapped_line(fmt::format("  {} {}", style_.green("✔"), label), indent, list, LineBreaks::between_items,
-                        console_columns(kConsoleColumns));
+    return fmt::format("  {} {}\n", style_.green("✔"), counted(count, "check passes", "checks pass"));
   }
 
   std::string checks_without_case() const {

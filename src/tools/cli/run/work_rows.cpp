@@ -9,6 +9,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "simulator/run/results/work/work_assessment.hpp"
 #include "simulator/run/results/work/work_summary.hpp"
 
 namespace conclave {
@@ -88,7 +89,7 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
                                    {work.cancelled, "cancelled"},
                                    {work.expired, "expired"},
                                    {work.refused, "refused"},
-                                   {work.open(), "open"},
+                                   {work.open(), are_open_units_lost(work, report.result.end) ? "lost" : "open"},
                                    {work.excused, "excused, because their agents withheld messages"}})
     if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
 

@@ -20,10 +20,12 @@ namespace conclave {
 
 namespace {
 
-Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceStop>& stop) {
+Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceStop>& stop, const RunEnd& end) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
-  if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
+  if (work.open() > 0)
+    parts.push_back(
+        fmt::format("{} {}", work.open(), are_open_units_lost(work, end) ? "lost" : "still open at the end"));
   if (stop && stop->shed > 0)
     parts.push_back(fmt::format("{} expired or were refused while none completed, from {} on", stop->shed,
                                 rounded(stop->since - kStartOfRun)));
@@ -172,6 +174,10 @@ std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> insta
 
 }  // namespace
 
+bool are_open_units_lost(const WorkCount& work, const RunEnd& end) {
+  return work.kind == kMessagesWork && end.idle;
+}
+
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
                            const std::function<ResourceUse()>& find_busiest) {
   WorkAssessment found;
@@ -180,7 +186,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     const bool is_overdue = stop || ledger.has_overdue(owed);
     if (owed.failed > 0 || is_overdue) {
       found.incomplete_counts.push_back(work);
-      found.incomplete.push_back(incomplete_warning(work, stop));
+      found.incomplete.push_back(incomplete_warning(work, stop, end));
     }
     found.has_overdue = found.has_overdue || is_overdue;
   };

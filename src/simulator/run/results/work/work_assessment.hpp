@@ -24,6 +24,10 @@ struct WorkAssessment {
   bool has_overdue = false;                  ///< some work waited for longer than in a sound run
 };
 
+/// Whether the open units are lost. That holds for messages if nothing was pending at the end, such as a copy on its
+/// way or a timer for a retransmission.
+bool are_open_units_lost(const WorkCount& work, const RunEnd& end);
+
 /// `find_busiest` is called only for saturated work.
 WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
                            const std::function<ResourceUse()>& find_busiest);
