@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from support import OK, SMALL, USAGE, CliTest
+from support import SMALL, USAGE, CliTest
 
 AUCTION = """\
 seed: 1

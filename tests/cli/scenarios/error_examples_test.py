@@ -65,6 +65,7 @@ GUESSES = (
      ["`conclave table RUN assignments`"], []),
     (PBFT + 'faults: [{ link: slow, by: 5ms, agents: "node[leader]" }]', ["add a time, such as `from: 2s`"], None),
     ("agents: [{ group: node, count: 3, stack: [raft] }]", ["`stop_at: 60s`"], None),
+    ("agents: [{ group: peer, stack: [traffic], workload: { requests: 1, to: receiver } }]", ["`traffic: {to: receiver}`"], None),
     (AUCTION + "swarm: true", [], ["of: buyer"]),
     (AUCTION + "checks: [{ auction_holders: 5s }]", [], None),
     (AUCTION.replace("requests: 3", "requests: 3, qqqq: 1"), [], ["workload: {requests: 3}"]),

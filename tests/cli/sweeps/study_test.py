@@ -107,8 +107,8 @@ class Shares(Study):
 
     def test_a_unit_converts_unless_the_arithmetic_may_have(self) -> None:
         units = {"a": ("performance.completed_share", "%"), "b": ("performance.completed_per_s", "messages/min"),
-                 "c": ("performance.completed_per_s * 200%", "messages/min"), "d": ("performance.offered", "letters"),
-                 "e": ("performance.completed_share / 200%", "%")}
+                 "c": ("performance.completed_per_s * 2 * 1min", "messages/min"), "d": ("performance.offered", "letters"),
+                 "e": ("performance.completed_share * 50%", "%")}
         self.design(set={"agents.a.workload": {"rate": "5/s", "requests": 10}},
                     metrics={name: {"path": path, "unit": unit} for name, (path, unit) in units.items()})
         self.assertEqual("", self.run_sweep().stderr)

@@ -169,6 +169,7 @@ class RemedySearch {
       std::string remedy = is_key_of_fault ? repetition_remedy(entry, map) : "";
       if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
       if (remedy.empty()) remedy = synonym_remedy(corrections, entry, here);
+      if (remedy.empty()) remedy = neighbour_remedy(corrections, entry, here);
       if (remedy.empty() && !is_key_of_fault && own_keys == error.hint) remedy = fault_remedy(entry.key);
       return stacked_hints(remedy, own_keys);
     }
@@ -206,6 +207,18 @@ class RemedySearch {
       }
     }
     return error.hint;
+  }
+
+  /// Returns the remedy for a key of another section of the same group, although its value does not suit that.
+  std::string neighbour_remedy(const std::vector<Correction>& corrections, const Value::Entry& entry,
+                               const ValuePath& here) const {
+    for (const Correction& moved : corrections)
+      if (here.size() > 1 && moved.target.size() > 1 && moved.target[0] == here[0] && moved.target[1] == here[1] &&
+          document_.entries[here[0]].key == "agents")
+        return stacked_hints(fmt::format("did you mean {}? It needs another value than {}",
+                                         correction_text(moved, here), entry.value.describe()),
+                             moved.meaning);
+    return {};
   }
 
   /// Returns the remedy for the name of a fault that stands as a key of a scenario.

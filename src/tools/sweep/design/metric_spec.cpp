@@ -149,7 +149,8 @@ void apply_metric_unit(MetricSpec& metric, const Value& written, Diagnostics& di
     refuse("it is a histogram", "remove `unit`");
   } else if (by_hand) {
     refuse("its arithmetic has a factor that may convert it already",
-           "remove a factor that converts, and write any other as a percentage: `* 200%` doubles, and `/ 200%` halves");
+           "remove a factor that converts; to keep one, divide by the unit, as in `PATH * 2 / 1ms`, or write it as a "
+           "percentage, as in `PATH * 50%`");
   } else if (is_unknown) {
     refuse("its own unit is not known",
            "write `PATH * 100%` if it is a plain number or a fraction, or `PATH * 1%` if it counts percent");
