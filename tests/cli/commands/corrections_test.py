@@ -138,7 +138,7 @@ class Corrections(CliTest):
 
     def test_a_proposed_key_is_described(self):
         for place, mistake, key in (("", "stpo_at: 5s", "stop_at"), ("agents.client", "rate: 5/s", "rate"),
-                                    ("agents.replica", "cpu: 2Gf", "host_speed"), ("faults[0]", "to: late", "until")):
+                                    ("agents.replica", "cpu: 2Gf", "host_speed"), ("faults[0]", "stop: late", "until")):
             self.assertRegex(self.validate(with_mistake(CONSENSUS, place, mistake), USAGE), f"\n +`{key}`: \\w")
 
     def test_one_mistake_is_one_error(self):

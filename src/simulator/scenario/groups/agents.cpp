@@ -54,7 +54,8 @@ GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
   GroupSection::params().read(keys, &group, diagnostics);
 
   std::vector<std::string> known = declared;
-  std::ranges::copy_if(group.stack, std::back_inserter(known), is_component);
+  std::ranges::copy_if(group.stack, std::back_inserter(known),
+                       [](const std::string& name) { return ProtocolCatalog::has(name) || LayerCatalog::has(name); });
   known.insert(known.end(), kProgramKeys.begin(), kProgramKeys.end());
   for (const Value::Entry& key : entry.entries) {
     if (contains(known, key.key) || contains(group.stack, key.key)) continue;
