@@ -58,7 +58,7 @@ class Overview(Pages):
     def test_the_setup_names_protocols_agents_network_and_faults(self):
         faults = 'network: { transport: tcp }\nfaults: [{ behaviour: crash, agents: "replica[3]", at: 50ms }]\n'
         self.open(self.report(self.write("a.yaml", SMALL + faults)))
-        self.assertEqual(["4 × replica [pbft]", "1 × client [consensus_client]", "star, latency 500 µs, bandwidth 1 Gbps, TCP",
+        self.assertEqual(["4 × replica [pbft]", "1 × client [consensus_client]", "star, TCP",
                           "crash of replica[3] at 50 ms", "3 of 3 slots decided"], self.texts(".setup dd"))
         self.assertEqual(["5 agents", "network", "faults", "consensus"], self.texts(".setup dt"))
         self.assertEqual("verdict good", self.browser.run("document.querySelector('.verdict').className"))

@@ -79,7 +79,8 @@ class FollowedAdvice(CliTest):
     def test_a_slow_link_is_the_first_cause(self):
         for name, trouble in sample(itertools.product(SYSTEMS, (SLOW_PLATFORM, LIMITED_LINKS)), 3):
             with self.subTest(name, trouble=trouble):
-                self.assertRegex(self.simulate(name, trouble, "stop_at=20s", large=True)["causes"][0], "link.*`bandwidth`")
+                option = "`platform.star.bandwidth`" if trouble == SLOW_PLATFORM else "`limit` of the `bandwidth` fault"
+                self.assertRegex(self.simulate(name, trouble, "stop_at=20s", large=True)["causes"][0], f"link.*{option}")
 
     def test_a_printed_value_is_enough(self):
         def needs(name, path, value):

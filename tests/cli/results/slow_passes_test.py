@@ -94,11 +94,11 @@ class Causes(PassingRun):
     def test_a_saturated_backlog_names_its_resource(self):
         report = self.simulate(FULL_LINK)
         self.assertEqual(([], True), (report["warnings"], report["performance"]["saturated"]))
-        self.assertRegex(report["causes"][0], r"link was saturated.*\(`bandwidth`\)$")
+        self.assertRegex(report["causes"][0], r"link was saturated.*\(`platform.star.bandwidth`\)$")
         self.assertEqual([], self.simulate(FULL_LINK, "platform.star.bandwidth=4Mbps")["causes"])
 
     def test_a_link_is_named_although_it_was_idle_after_the_overload(self):
-        self.assertRegex(self.simulate(LARGE_INPUTS)["causes"][0], r"uplink was .*\(`bandwidth`\)$")
+        self.assertRegex(self.simulate(LARGE_INPUTS)["causes"][0], r"uplink was .*\(`platform.star.bandwidth`\)$")
         self.assertEqual([], self.simulate(LARGE_INPUTS, "platform.star.bandwidth=1Gbps")["causes"])
 
     def test_a_missed_value_of_expect_is_explained(self):

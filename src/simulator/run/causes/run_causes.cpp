@@ -15,6 +15,7 @@
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/advice/oversized_batches.hpp"
 #include "simulator/run/causes/broken_assumptions.hpp"
+#include "simulator/run/causes/link_options.hpp"
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/fault_log.hpp"
 #include "simulator/run/results/usage/tcp_summary.hpp"
@@ -31,7 +32,7 @@ void add_causes(const std::vector<std::string>& texts, RunCause::Kind kind, RunC
   for (const std::string& text : texts) causes.push_back({text, kind});
 }
 
-CauseOptions resource_options(ResourceUse::Kind kind, const Scenario& scenario, const FaultLog& faults) {
+CauseOptions resource_options(const Bottleneck& resource, const Scenario& scenario, const FaultLog& faults) {
   bool has_costs = scenario.crypto.sign + scenario.crypto.verify > Duration::zero();
   bool has_own_speeds = false, uses_cores = false;
   for (const GroupSection& group : scenario.groups) {
@@ -40,24 +41,34 @@ CauseOptions resource_options(ResourceUse::Kind kind, const Scenario& scenario, 
     uses_cores |= option_in<bool>(&group.protocol.options, "all_cores") == true;
   }
 
-  if (kind == ResourceUse::Kind::cpu) {
+  if (resource.kind == ResourceUse::Kind::cpu) {
     const char* speed = has_own_speeds ? "host_speed" : "speed";
     return uses_cores ? CauseOptions{speed, "cores"} : CauseOptions{speed};
   }
-  if (kind == ResourceUse::Kind::executor) return {"execution"};
-  if (kind != ResourceUse::Kind::handling) return {"bandwidth"};
+  if (resource.kind == ResourceUse::Kind::executor) return {"execution"};
+  if (resource.kind != ResourceUse::Kind::handling) return {CauseOption(capacity_option(resource, scenario))};
   if (!faults.any_slow()) return {"handling", "crypto"};
   return has_costs ? CauseOptions{"behaviour: slow", "handling", "crypto"} : CauseOptions{"behaviour: slow"};
 }
 
 /// True for an access link that a fault has limited for at least half as long as the link was busy.
-bool is_bound_by_limit(const ResourceUse& use, const RunResult& result) {
+bool is_bound_by_limit(const Bottleneck& use, const RunResult& result) {
   const bool is_uplink = use.kind == ResourceUse::Kind::uplink;
-  const auto host = result.limited_hosts.find(use.owner);
+  const auto host = result.limited_hosts.find(use.host);
   if (host == result.limited_hosts.end() || (!is_uplink && use.kind != ResourceUse::Kind::downlink)) return false;
 
   const double busy_s = use.utilisation * seconds(result.metrics.period.until - result.metrics.period.from);
   return 2 * seconds(is_uplink ? host->second.up : host->second.down) >= busy_s;
+}
+
+/// The cause names the options that gave the resource its capacity.
+RunCause resource_cause(std::string text, const Bottleneck& resource, const FinishedRun& run, const FaultLog& faults) {
+  RunCause cause{std::move(text), RunCause::resource, resource_options(resource, run.scenario, faults)};
+  if (is_bound_by_limit(resource, run.result)) {
+    cause.options = {CauseOption("limit", " of the `bandwidth` fault")};
+    cause.fault = RunCause::Fault::link_limit;
+  }
+  return cause;
 }
 
 /// Names a resource that was congested while work was offered, although a long aftermath has left it mostly idle.
@@ -66,9 +77,10 @@ void add_congestion(const RunEvidence& evidence, const FaultLog& faults, RunCaus
     const std::optional<Bottleneck>& found = entry.backlog.bottleneck;
     if (!found) continue;
 
-    causes.push_back({fmt::format("{} was the bottleneck, busy for {:.0f}% of the time during the overload",
-                                  found->name, found->utilisation * 100),
-                      RunCause::resource, resource_options(found->kind, evidence.run.scenario, faults)});
+    causes.push_back(
+        resource_cause(fmt::format("{} was the bottleneck, busy for {:.0f}% of the time during the overload",
+                                   found->name, found->utilisation * 100),
+                       *found, evidence.run, faults));
     return;
   }
 }
@@ -84,14 +96,10 @@ void add_saturation(const RunEvidence& evidence, const FaultLog& faults, bool is
   const std::string_view state = most.is_saturated() ? "saturated"
                                  : has_queued        ? "saturated at times"
                                                      : "the bottleneck";
-  RunCause cause{fmt::format("{} was {}, busy for {:.0f}% of the run", evidence.ledger.resources().named(most).name,
-                             state, most.utilisation * 100),
-                 RunCause::resource, resource_options(most.kind, evidence.run.scenario, faults)};
-  if (is_bound_by_limit(most, result)) {
-    cause.options = {CauseOption("limit", " of the `bandwidth` fault")};
-    cause.fault = RunCause::Fault::link_limit;
-  }
-  causes.push_back(std::move(cause));
+  const Bottleneck found = evidence.ledger.resources().named(most);
+  causes.push_back(
+      resource_cause(fmt::format("{} was {}, busy for {:.0f}% of the run", found.name, state, most.utilisation * 100),
+                     found, evidence.run, faults));
 }
 
 /// Returns the losses of the kinds of work that no family's outcome explains.

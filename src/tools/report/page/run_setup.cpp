@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <nlohmann/json.hpp>
@@ -11,6 +12,7 @@
 
 #include "core/text/join_text.hpp"
 #include "simulator/run/causes/fault_list.hpp"
+#include "simulator/scenario/schema/sections.hpp"
 
 namespace conclave {
 
@@ -44,6 +46,19 @@ std::string setup_group(const Value& group) {
   return chosen.empty() ? text : fmt::format("{} with `{}`", text, chosen);
 }
 
+/// Adds the single values of a topology that differ from their defaults. The number of hosts follows from the agents.
+void add_changed_options(const Value::Entry& topology, std::vector<std::string>& parts) {
+  const std::vector<ParamTable::Param>& topologies = PlatformSection::params().params();
+  const auto declared = std::ranges::find(topologies, topology.key, &ParamTable::Param::name);
+  if (declared == topologies.end() || !declared->section) return;
+
+  for (const ParamTable::Param& option : declared->section->params()) {
+    const Value& value = setup_entry(topology.value, option.name);
+    if (value.is_scalar() && value.text != option.default_value && option.name != "file" && option.name != "hosts")
+      parts.push_back(fmt::format("{} {}", option.name, value.text));
+  }
+}
+
 std::string setup_network(const Value& resolved) {
   std::vector<std::string> parts;
   for (const Value::Entry& topology : setup_entry(resolved, "platform").entries) {
@@ -51,9 +66,7 @@ std::string setup_network(const Value& resolved) {
     parts.push_back(file.empty() ? topology.key : fmt::format("{} `{}`", topology.key, file));
     if (const std::size_t regions = setup_entry(topology.value, "names").items.size(); regions > 0)
       parts.back() = fmt::format("{} {}", regions, parts.back());
-    for (const char* key : {"racks", "latency", "bandwidth", "upload", "download"})
-      if (const std::string& value = setup_entry(topology.value, key).text; !value.empty())
-        parts.push_back(fmt::format("{} {}", key, value));
+    add_changed_options(topology, parts);
   }
 
   const Value& network = setup_entry(resolved, "network");

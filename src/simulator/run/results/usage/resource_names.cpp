@@ -57,9 +57,15 @@ nlohmann::ordered_json busiest_resources_value(const Metrics& metrics, ResourceU
   std::set<std::pair<ResourceUse::Kind, std::string>> listed;
   const auto is_unlisted = [&](const ResourceUse& use) { return !listed.contains({use.kind, use.owner}); };
 
+  // A core link at which nothing can wait is never the bottleneck, but it can be among the busiest.
+  Metrics with_all_links;
+  with_all_links.hosts = metrics.hosts;
+  with_all_links.links = metrics.links;
+  for (TrunkUse& link : with_all_links.links) link.can_delay = true;
+
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   while (list.size() < kResourcesListed) {
-    const ResourceUse use = busiest_resource(metrics, device, is_unlisted);
+    const ResourceUse use = busiest_resource(list.empty() ? metrics : with_all_links, device, is_unlisted);
     if (use.utilisation <= 0) break;
     listed.emplace(use.kind, use.owner);
     if (use.is_device()) device = {};

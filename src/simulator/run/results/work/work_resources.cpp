@@ -35,9 +35,18 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
 }
 
 Bottleneck WorkResources::named(const ResourceUse& use) const {
-  const bool has_host = use.kind != ResourceUse::Kind::core_link && !use.is_device();
-  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation, has_host ? use.owner : "",
-          use.kind};
+  Bottleneck found{.name = resource_name(use, resources_.placement(), facts_.roster.whole()),
+                   .utilisation = use.utilisation,
+                   .kind = use.kind};
+  if (use.kind == ResourceUse::Kind::core_link) {
+    found.core_link = use.owner;
+  } else if (!use.is_device()) {
+    found.host = use.owner;
+  }
+
+  if (const std::vector<AgentId> users = agents_using(use, resources_.placement()); !users.empty())
+    found.user = users.front();
+  return found;
 }
 
 // Utilisation alone shows no overload, because smaller batches fill the spare time of a processor or disk, and one
@@ -87,8 +96,9 @@ std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& acc
     const Duration proposing = facts_.estimate.of(group.agents).transmission(payload_bytes * (group.agents.count - 1));
     const double utilisation = std::min(sending, seconds(proposing) / seconds(period.until - period.from));
     if (utilisation >= kUtilisationLeast && utilisation <= kOverlapMost)
-      return Bottleneck{fmt::format("the uplink of each leader of `{}` in its turn", group.name),
-                        std::min(utilisation, 1.0)};
+      return Bottleneck{.name = fmt::format("the uplink of each leader of `{}` in its turn", group.name),
+                        .utilisation = std::min(utilisation, 1.0),
+                        .user = group.agents.first};
   }
   return std::nullopt;
 }

@@ -19,6 +19,8 @@ struct Bottleneck {
   double utilisation = 0;
   std::string host{};  ///< It is empty unless the resource is a link or processor of one host.
   ResourceUse::Kind kind = ResourceUse::Kind::uplink;
+  AgentId user = kNobody;   ///< The first agent of the host, or of the group of rotating leaders.
+  std::string core_link{};  ///< The name of the resource if it is a core link.
 };
 
 class WorkResources {

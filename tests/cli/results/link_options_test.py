@@ -1,0 +1,54 @@
+"""The cause for a saturated link names the option that set its capacity, so raising that option helps."""
+
+import re
+import unittest
+
+from support import CliTest
+
+LOAD = "stack: [traffic], traffic: { to: b }, workload: { rate: 200/s, duration: 1s, payload: 10kB }"
+REGIONS = "regions: { names: [eu, us], round_trips: [[2ms, 8ms], [8ms, 2ms]], %s }"
+# Each case has the option, the platform, and further keys of the senders and of the receiver.
+CASES = (
+    ("platform.star.bandwidth", "star: { bandwidth: 10Mbps }", "", ""),
+    ("platform.star.upload", "star: { upload: 10Mbps }", "", ""),
+    ("platform.star.download", "star: { download: 10Mbps }", "", ""),
+    ("agents.a.access_link.upload", "star: {}", "access_link: { upload: 10Mbps }", ""),
+    ("agents.b.access_link.bandwidth", "star: { download: 5Gbps }", "", "access_link: { bandwidth: 10Mbps }"),
+    ("platform.regions.upload", REGIONS % "upload: 10Mbps", "hosts: [eu]", "hosts: [us]"),
+    ("platform.regions.core_bandwidth", REGIONS % "core_bandwidth: 10Mbps", "hosts: [eu]", "hosts: [us]"),
+    ("platform.cluster.uplink_bandwidth", "cluster: { racks: 2, uplink_bandwidth: 10Mbps }", 'hosts: ["rack-0*"]',
+     'hosts: ["rack-1*"]'),
+    ("platform.graph.edge_bandwidth", "graph: { file: plain.csv, edge_bandwidth: 10Mbps }", "", ""),
+    ("platform.graph.upload", "graph: { file: plain.csv, upload: 10Mbps }", "", ""),
+)
+
+
+class LinkOptions(CliTest):
+    def saturate(self, platform: str, senders: str = "", receiver: str = "") -> tuple[str, int]:
+        """Returns the option that the cause names, and the mean latency."""
+        self.write("a.yaml", f"""\
+platform: {{ {platform} }}
+agents:
+  - {{ group: a, {LOAD}, {senders} }}
+  - {{ group: b, stack: [traffic], {receiver} }}
+""")
+        report = self.run_json("a.yaml")
+        [option] = re.findall(r"busy for .*\(`(\S+)`\)", "\n".join(report["causes"]))
+        return option, report["performance"]["latency_ns"]["mean"]
+
+    def test_ten_times_the_named_option_lowers_the_latency(self) -> None:
+        self.write("plain.csv", "from,to,latency [ms]\nx,y,1\n")
+        for expected, *scenario in CASES:
+            with self.subTest(expected):
+                option, latency_ns = self.saturate(*scenario)
+                self.assertEqual(expected, option)
+                faster = self.run_json("a.yaml", "--set", f"{option}=100Mbps")
+                self.assertLess(faster["performance"]["latency_ns"]["mean"], latency_ns / 10)
+
+    def test_an_edge_with_a_bandwidth_of_its_own_names_the_file(self) -> None:
+        self.write("rates.csv", "from,to,latency [ms],bandwidth [Mbps]\nx,y,1,10\n")
+        self.assertEqual("platform.graph.file", self.saturate("graph: { file: rates.csv }")[0])
+
+
+if __name__ == "__main__":
+    unittest.main()
