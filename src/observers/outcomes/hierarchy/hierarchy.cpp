@@ -313,10 +313,11 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     if (pool_.is_used())
       figures.add_key(fmt::format("{}, and {} of paid worker time", counted(pool_.starts(), "worker start"),
                                   rounded(paid_time(end))));
-    const Job& first = jobs_.begin()->second;
-    if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
+    const auto offered_at = [](const auto& job) { return job.second.submitted.value_or(kNever); };
+    const auto& [first_id, first] = *std::ranges::min_element(jobs_, {}, offered_at);
+    if (first.predicted && first.makespan && !progress_.policies().is_abandoned(first_id))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
-                                  rounded(*first.makespan), prediction_text(jobs_.begin()->first, first, end)));
+                                  rounded(*first.makespan), prediction_text(first_id, first, end)));
     figures.add_key(moves_text());
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
