@@ -15,6 +15,8 @@
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/results/files/output_guard.hpp"
 #include "simulator/scenario/files/file_kind.hpp"
+#include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/scenario_text.hpp"
 #include "simulator/trace/results/own_files.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run_sources.hpp"
@@ -52,6 +54,12 @@ std::string arguments_of(const RunSource& source) {
   if (source.overrides.seed) text += fmt::format(" --seed {}", *source.overrides.seed);
   for (const std::string& change : source.overrides.set) text += " --set " + shell_word(change);
   return text;
+}
+
+/// Requires a source that has been run.
+Value stated_scenario_of(const RunSource& source) {
+  if (source.is_folder()) return {};
+  return ScenarioText(*read_input(source.path, InputKind::yaml).text, source.path).stated(source.overrides);
 }
 
 bool is_drawing(const ReportCommand& command) {
@@ -165,8 +173,13 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
     first.not_repeated = unrepeatable->reason;
   }
 
-  if (sources.size() > 1)
-    return write_page(report_of_two(first, {runs.back().folder, arguments_of(sources.back())}), out);
+  if (sources.size() > 1) {
+    first.stated = stated_scenario_of(only);
+    const RunResults second{.folder = runs.back().folder,
+                            .scenario = arguments_of(sources.back()),
+                            .stated = stated_scenario_of(sources.back())};
+    return write_page(report_of_two(first, second), out);
+  }
   if (!is_drawing(command)) return write_page(report_of_run(first), out);
   out.write(picture_of_run(first, frame));
   out.write("\n");

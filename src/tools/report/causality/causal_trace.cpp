@@ -109,6 +109,7 @@ CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
       has_fault_classes_(header.has_fault_classes()),
       names_sources_(header.header().contains("fault_sources")),
       outage_agents_(header.header().value("outage_agents", std::vector<std::vector<std::uint32_t>>())),
+      limited_agents_(header.header().value("limited_agents", LimitedAgents())),
       events_(std::move(events)) {
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())

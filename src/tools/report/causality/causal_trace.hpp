@@ -35,6 +35,9 @@ class CausalTrace {
   bool names_sources() const { return names_sources_; }
   /// For each of the scenario's outages, the agents on its hosts in ascending order. Releases before 0.15 have none.
   const std::vector<std::vector<std::uint32_t>>& outage_agents() const { return outage_agents_; }
+  /// The agents of each limit of bandwidth but for its leaders, by entry of `faults`. Releases before 0.16 have none.
+  using LimitedAgents = std::map<std::uint32_t, std::vector<std::uint32_t>>;
+  const LimitedAgents& limited_agents() const { return limited_agents_; }
   const CausalRows& rows() const { return events_.rows; }
   /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside
   /// it.
@@ -66,6 +69,7 @@ class CausalTrace {
   Roster roster_;
   bool has_fault_classes_ = false, names_sources_ = false;
   std::vector<std::vector<std::uint32_t>> outage_agents_;
+  LimitedAgents limited_agents_;
   CausalEvents events_;
   std::map<std::string, std::string> phrases_;
   std::map<std::string, std::string> protocols_;  ///< The protocol of each group.

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/faults/fault_events.hpp"
 #include "core/faults/fault_traits.hpp"
-#include "simulator/scenario/groups/selection.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 
 namespace conclave {
@@ -43,24 +43,31 @@ void count_effect(const CausalTrace& trace, const CausalTraceRow& row, bool is_j
   counts.duplicates += row.kind == EventKind::delivered && row.copy > 0;
 }
 
-/// The agents of a `bandwidth` fault. It is empty if the fault selects hosts or a leader, which a trace does not name.
-std::vector<AgentRange> limited_agents(const Value& entry, const Roster& roster) {
-  const Value* written = entry.find("agents");
-  if (!written || written->kind == Value::Kind::null) return {AgentRange{agent(0), roster.size()}};
-  Diagnostics unknown;
-  const std::vector<AgentRange> chosen = select_agents(*written, roster, unknown);
-  return unknown.empty() ? chosen : std::vector<AgentRange>();
+/// The leaders that the run has found for an entry of `faults`.
+std::vector<std::uint32_t> recorded_leaders(const std::string& entry, const nlohmann::ordered_json& metrics,
+                                            const Roster& roster) {
+  std::vector<std::uint32_t> leaders;
+  if (!metrics.contains("faults")) return leaders;
+  for (const nlohmann::ordered_json& fault : metrics.at("faults")) {
+    if (fault.value("entry", "") != entry) continue;
+    for (const std::string& name : fault.value("leaders", std::vector<std::string>()))
+      if (const auto leader = roster.agent_called(name)) leaders.push_back(index(*leader));
+  }
+  return leaders;
 }
 
 /// No event names a `bandwidth` fault, so its messages are found by their ends and their times. `counted` has an
 /// element for each fault.
-void count_limited_messages(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
+void count_limited_messages(const CausalTrace& trace, const nlohmann::ordered_json& metrics, const KnownFaults& faults,
                             std::span<FaultPeriods> counted) {
   std::map<std::uint32_t, std::set<std::size_t>> limits_of_agent;
-  for (std::size_t i = 0; i < faults.size(); i++) {
-    if (faults[i].type != ListedFault::Type::link || faults[i].name != "bandwidth") continue;
-    for (const AgentRange range : limited_agents(resolved.find("faults")->items[i], trace.roster()))
-      for (const AgentId id : range) limits_of_agent[index(id)].insert(i);
+  for (const auto& [limit, named] : trace.limited_agents()) {
+    if (limit >= faults.size()) continue;  // The folder's scenario has been edited.
+    std::set<std::uint32_t>& agents = counted[limit].effects.agents;
+    agents.insert(named.begin(), named.end());
+    for (const std::uint32_t leader : recorded_leaders(faults[limit].entry, metrics, trace.roster()))
+      agents.insert(leader);
+    for (const std::uint32_t number : agents) limits_of_agent[number].insert(limit);
   }
   if (limits_of_agent.empty()) return;
 
@@ -117,8 +124,8 @@ std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& tra
 
 }  // namespace
 
-std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
-                                        std::span<const DownPeriod> down) {
+std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const nlohmann::ordered_json& metrics,
+                                        const KnownFaults& faults, std::span<const DownPeriod> down) {
   std::vector<FaultPeriods> found;
   for (std::size_t i = 0; i < faults.size(); i++)
     found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}, faults[i].entry});
@@ -136,7 +143,7 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const Value& r
   }
 
   const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults, found);
-  count_limited_messages(trace, resolved, faults, found);
+  count_limited_messages(trace, metrics, faults, found);
   for (std::size_t i = 0; i < faults.size(); i++) {
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force =

@@ -1,11 +1,12 @@
 // The fault timeline of a run: when each of the scenario's faults was in force, and what it did.
 //
-// A `bandwidth` fault counts the messages from or to its agents, unless it selects hosts or a leader. The trace has no
-// routes, so simultaneous outages of core links, or of a platform file's links, share one count of lost messages.
+// A `bandwidth` fault counts the messages from or to its agents. The trace has no routes, so simultaneous outages of
+// core links, or of a platform file's links, share one count of lost messages.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <span>
 #include <string>
@@ -40,8 +41,8 @@ struct FaultPeriods {
 
 /// Returns the faults in the order of the scenario. A fault that takes agents down or stalls their disks lasts as long
 /// as that does. One with `when` has the times of its effects. Any other has its planned period, but a behaviour only
-/// if it has had an effect. A fault that was never in force has no periods.
-std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const Value& resolved, const KnownFaults& faults,
-                                        std::span<const DownPeriod> down);
+/// if it has had an effect. A fault that was never in force has no periods. `metrics` is that file of the run, or null.
+std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const nlohmann::ordered_json& metrics,
+                                        const KnownFaults& faults, std::span<const DownPeriod> down);
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -65,7 +66,7 @@ void add_option_differences(const Value* a, const Value* b, const OptionPlace& p
   if (!a || !b || a->kind != b->kind || !has_option_parts(*a) || !has_option_parts(*b)) {
     const nlohmann::ordered_json values = nlohmann::ordered_json::array({option_text(a), option_text(b)});
     if (values[0] != values[1])
-      found.push_back({{"path", place.path}, {"values", values}, {"is_of_stack", place.is_of_stack}});
+      found.push_back({{"path", place.path}, {"values", values}, {"rank", place.is_of_stack ? 2 : 1}});
     return;
   }
 
@@ -80,13 +81,24 @@ void add_option_differences(const Value* a, const Value* b, const OptionPlace& p
     if (unmatched.contains(part.place.path)) add_option_differences(nullptr, part.value, part.place, found);
 }
 
+void add_option_paths(const Value& whole, const OptionPlace& place, std::set<std::string>& paths) {
+  for (const OptionPart& part : option_parts(whole, place)) {
+    paths.insert(part.place.path);
+    if (has_option_parts(*part.value)) add_option_paths(*part.value, part.place, paths);
+  }
+}
+
 }  // namespace
 
-nlohmann::ordered_json option_differences(const Value& a, const Value& b) {
+nlohmann::ordered_json option_differences(const Value& a, const Value& b, std::span<const Value> stated) {
+  std::set<std::string> written;
+  for (const Value& document : stated) add_option_paths(document, {}, written);
+
   std::vector<nlohmann::ordered_json> found;
   add_option_differences(&a, &b, {}, found);
-  std::stable_partition(found.begin(), found.end(),
-                        [](const auto& option) { return option.at("is_of_stack") == false; });
+  for (nlohmann::ordered_json& option : found)
+    if (written.contains(option.value("path", ""))) option["rank"] = 0;
+  std::ranges::stable_sort(found, {}, [](const nlohmann::ordered_json& option) { return option.value("rank", 0); });
   return found;
 }
 

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "core/value.hpp"
 #include "simulator/trace/output.hpp"
 
 namespace conclave {
@@ -36,6 +37,7 @@ struct RunResults {
   std::string scenario;        ///< for a command that repeats the run: the file, with what was changed
   bool packed = false;         ///< a child of this process has just written the folder, with an event packer
   std::string not_repeated{};  ///< why a repetition could not supply the trace, if one was tried
+  Value stated{};              ///< the scenario as the user wrote it; null for a folder, which does not keep that
 };
 
 /// The page of a run, with its trace if it has one. Throws UserError.

@@ -330,8 +330,9 @@ void date_steps_of_pauses(ExplainedRun& run, const CausalTrace& trace) {
   if (has_moved) run.story.sort_steps(trace);
 }
 
-/// Explains a check that failed, or else one unit of work. `trace` may be null.
-ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const CausalTrace* trace) {
+/// Explains a check that failed, or else one unit of work. `metrics` and `trace` may be null.
+ExplainedRun explain_run(const Json& verdict, const Json& metrics, const std::string& scenario,
+                         const CausalTrace* trace) {
   const Json* check = failed_check(verdict.at("checks"));
   ExplainedRun run;
   if (trace) {
@@ -340,7 +341,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
     const KnownFaults faults(*trace, resolved, verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
     run.down = down_periods(*trace, faults);
-    run.faults = fault_periods(*trace, resolved, faults, run.down);
+    run.faults = fault_periods(*trace, metrics, faults, run.down);
     const bool has_faults = !std::ranges::all_of(run.faults, [](const auto& fault) { return fault.periods.empty(); });
     run.story = check ? tell(*trace, traced_check(*check, *trace, faults))
                       : tell_of_passing_run(*trace, faults, verdict, has_faults);
@@ -512,12 +513,32 @@ void add_work_data(Json& about, const fs::path& folder, const CausalTrace* trace
   }
 }
 
-/// The number and the time of the first event that differs.
+/// The fields in which two events differ, each with its `name` and its two `values` as texts. An absent one is null.
+Json differing_fields(const TraceEvent& a, const TraceEvent& b) {
+  const nlohmann::json of_a = a.fields.flatten(), of_b = b.fields.flatten();
+  nlohmann::json of_both = of_a;
+  of_both.update(of_b);
+
+  Json fields = Json::array();
+  for (const auto& field : of_both.items()) {
+    const auto text_in = [&](const nlohmann::json& own) {
+      return own.contains(field.key()) ? Json(json_line(own.at(field.key()))) : Json();
+    };
+    if (text_in(of_a) != text_in(of_b))
+      fields.push_back({{"name", field.key().substr(1)}, {"values", Json::array({text_in(of_a), text_in(of_b)})}});
+  }
+  return fields;
+}
+
+/// The number and the time of the first event that differs, and its fields that do.
 Json divergence_json(const Parting& parting) {
   Time time = kNever;
   for (const PartingSide* side : {&parting.a, &parting.b})
     if (side->event) time = std::min(time, side->event->time);
-  return {{"number", parting.number}, {"time", nanoseconds(time)}};
+  return {
+      {"number", parting.number},
+      {"time", nanoseconds(time)},
+      {"fields", parting.a.event && parting.b.event ? differing_fields(*parting.a.event, *parting.b.event) : Json()}};
 }
 
 std::string divergence_sentence(const std::optional<Parting>& parting) {
@@ -562,7 +583,8 @@ ReportPage report_of_run(const RunResults& run) {
   Diagnostics none;                                                   // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
   const std::optional<CausalTrace> trace = trace_of(run);
-  const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
+  const ExplainedRun explained =
+      explain_run(about["verdict"], about["metrics"], about["scenario"], trace ? &*trace : nullptr);
   const Explanation& story = explained.story;
 
   Columns columns;
@@ -601,7 +623,7 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
   const CausalTrace trace = required_trace(run);
   const std::string scenario = read_text(run.folder / "scenario.yaml");
   auto [story, down, faults, check] = explain_run(
-      frame ? Json{{"checks", Json::array()}} : read_result_file(run.folder / kVerdictFile), scenario, &trace);
+      frame ? Json{{"checks", Json::array()}} : read_result_file(run.folder / kVerdictFile), Json(), scenario, &trace);
   if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
   if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(
@@ -622,23 +644,24 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
   std::uint64_t compared = 0;
   const std::optional<Parting> parting = find_parting(find_trace(a.folder), find_trace(b.folder), 0, compared);
   Json about{{"of", "two"}, {"runs", Json::array()}};
-
-  for (const RunResults* run : {&a, &b}) {
-    const std::optional<CausalTrace> trace = trace_of(*run);
-    Json side = results_json(*run);
-    const ExplainedRun story = explain_run(side["verdict"], side["scenario"], &*trace);
-    side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
-    side["faults"] = fault_timeline_json(story.faults, trace->roster());
-    add_work_data(side, run->folder, nullptr);
-    if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
-    about["runs"].push_back(std::move(side));
-  }
-
   Diagnostics none;  // they have been read before
   const auto resolved = [&](const RunResults& run) {
     return parse_yaml(read_text(run.folder / "scenario.yaml"), none).value_or(Value());
   };
-  about["options"] = option_differences(resolved(a), resolved(b));
+
+  for (const RunResults* run : {&a, &b}) {
+    const std::optional<CausalTrace> trace = trace_of(*run);
+    Json side = results_json(*run);
+    const ExplainedRun story = explain_run(side["verdict"], side["metrics"], side["scenario"], &*trace);
+    side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
+    side["faults"] = fault_timeline_json(story.faults, trace->roster());
+    add_work_data(side, run->folder, nullptr);
+    if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
+    add_console_texts(side["verdict"], resolved(*run));
+    about["runs"].push_back(std::move(side));
+  }
+
+  about["options"] = option_differences(resolved(a), resolved(b), std::array{a.stated, b.stated});
 
   const std::string sentence = divergence_sentence(parting);
   if (parting) about["divergence"] = divergence_json(*parting);

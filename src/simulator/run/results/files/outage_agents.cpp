@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <variant>
 #include <vector>
 
+#include "core/link_rule.hpp"
 #include "core/text/json.hpp"
+#include "simulator/engine/network/link_faults.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/prepared_run.hpp"
 
@@ -25,11 +28,29 @@ std::vector<std::uint32_t> hosts_of_outage(const OutageSection& outage, const Pl
   return {};
 }
 
+/// Lists a pair of entry and agents for each limit of bandwidth. A leader is not known before the run.
+nlohmann::ordered_json agents_under_limits(const Scenario& scenario, const Placement& placement) {
+  auto limits = nlohmann::ordered_json::array();
+  for (const LinkFault& fault : scenario.link_faults) {
+    if (!fault.rule.make({scenario.roster, Stream(0, "check")})->bandwidth()) continue;
+    const LinkScope scope(fault, false, scenario.roster.size(), placement.hosts,
+                          std::make_shared<const std::vector<std::uint32_t>>(placement.host_of_agent));
+
+    std::vector<std::uint32_t> agents;
+    for (std::uint32_t number = 0; number < scenario.roster.size(); number++)
+      if (scope.names(agent(number))) agents.push_back(number);
+    limits.push_back(nlohmann::ordered_json::array({fault.entry, agents}));
+  }
+  return limits;
+}
+
 }  // namespace
 
 std::string with_outage_agents(const std::string& header, const PreparedRun& run) {
-  if (run.scenario().outages.empty()) return header;
   const Placement& placement = run.placement();
+  const nlohmann::ordered_json limits = agents_under_limits(run.scenario(), placement);
+  if (run.scenario().outages.empty() && limits.empty()) return header;
+
   std::vector<std::vector<std::uint32_t>> agents_of_host(placement.hosts.size());
   for (std::uint32_t number = 0; number < placement.host_of_agent.size(); number++)
     agents_of_host[placement.host_of_agent[number]].push_back(number);
@@ -42,6 +63,7 @@ std::string with_outage_agents(const std::string& header, const PreparedRun& run
     std::ranges::sort(agents);
     members["outage_agents"].push_back(agents);
   }
+  if (!limits.empty()) members["limited_agents"] = limits;
   return json_line(members);
 }
 
