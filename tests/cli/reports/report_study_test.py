@@ -32,7 +32,7 @@ class Study(Pages):
         self.open(self.report("s.yaml"))
         self.assertIn("slowest, sent against node count", self.text("main"))
         steps = list(csv.DictReader(io.StringIO(self.exported("arrivals against time", "CSV"))))
-        self.assertEqual({"8"}, {step["number of values"] for step in steps})
+        self.assertEqual({"8"}, {step["value, number of values"] for step in steps})
         for count in (2, 4):
             rates = [float(step["value"]) for step in steps if step["line"] == f"node count {count}"]
             self.assertAlmostEqual(count, 0.1 * sum(rates))

@@ -300,7 +300,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         points = list(csv.DictReader(io.StringIO(self.saved("figure button + button"))))
         self.assertEqual([(count, every) for count in "35" for every in ("4ms", "80ms", "250ms")],
                          [tuple(point.values())[:2] for point in points])
-        self.assertEqual(["2", "0", "0"] * 2, [point["saturated runs"] for point in points])
+        self.assertEqual([True, False, False] * 2, ["S" in point["throughput [1/s], marks"] for point in points])
         left, _, _, bottom = self.frame()
         places = [place for line in self.places() for place in line]
         for axis, title in ((0, "throughput [1/s]"), (1, next(title for title in points[0] if title.startswith("latency")))):

@@ -261,7 +261,7 @@ class Figures(Study):
         slower, last = (sum(count for end, count in buckets if end >= least) for least in (50e6, max(buckets)[0]))
         at_target = next(y for x, y in curve if x > target)
         self.assertAlmostEqual(math.log(total / slower) / math.log(total / last),
-                               (at_target - curve[0][1]) / (curve[-1][1] - curve[0][1]), places=2)
+                               (at_target - curve[0][1]) / (curve[-2][1] - curve[0][1]), places=2)
 
     def test_a_heat_map_has_a_cell_for_each_pair(self) -> None:
         self.study(set={"faults": [{"link": "slow", "by": "1ms"}]}, metrics=DELAY, designs={"a": {}, "b": {"stop_at": "9s"}},

@@ -68,7 +68,8 @@ class Labels(CliTest):
 
     def test_a_curve_with_a_growing_backlog_is_named(self):
         self.table(LOADED + "metrics:\n  time: over_time.requests.steps[].at_s\n  open: over_time.requests.steps[].open\n")
-        self.assertIn("1 curve (client rate 60/s) has a growing backlog.", self.conclave("report", "s.yaml", "-o", "s.svg").stderr)
+        self.assertIn("1 curve (client rate 60/s) has the mark S (saturated).",
+                      self.conclave("report", "s.yaml", "-o", "s.svg").stderr)
 
 
 if __name__ == "__main__":

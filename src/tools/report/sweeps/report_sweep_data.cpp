@@ -24,6 +24,7 @@
 #include "tools/sweep/sensitivity/ranking.hpp"
 #include "tools/sweep/settings/setting_differences.hpp"
 #include "tools/sweep/statistics/comparison.hpp"
+#include "tools/sweep/statistics/estimate_marks.hpp"
 #include "tools/sweep/statistics/point_statistics.hpp"
 #include "tools/sweep/statistics/summary.hpp"
 #include "tools/sweep/statistics/tally.hpp"
@@ -126,14 +127,20 @@ class SweepTable {
   Json distinct_results_ = Json::array();
 };
 
+Json declared_metrics(const SweepPlan& plan) {
+  return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("metrics");
+}
+
 Json declared_figures(const SweepPlan& plan) {
   return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("figures");
 }
 
-/// A paired difference in the unit of size `factor`. It has `low` and `high` if it has an interval.
-Json difference_json(const PointEstimate& paired, double factor) {
-  Json out{{"value", paired.mean / factor}, {"pairs", paired.values}, {"text", estimate_text(paired, factor, true)}};
-  if (paired.interval) out.update({{"low", paired.interval->low / factor}, {"high", paired.interval->high / factor}});
+/// An estimate is [runs, mean, half-width, marks] in the stored unit, and then the ends of an interval that is not
+/// symmetric.
+Json estimate_json(std::size_t runs, const PointEstimate& estimate, const std::string& marks) {
+  const auto& [values, mean, half, interval, units, absence] = estimate;
+  Json out = Json::array({runs, values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json(), marks});
+  if (interval && !half) out.insert(out.end(), {Json(interval->low), Json(interval->high)});
   return out;
 }
 
@@ -147,11 +154,6 @@ std::vector<std::string> lacking_metrics(const RunRecord& run, const Json& decla
     if (const auto& name = metric.at("name").get_ref<const std::string&>(); !present.contains(name))
       lacking.push_back(name);
   return lacking;
-}
-
-/// The same for a change, in per cent. Without a value, it has only a `text` with the reason.
-Json change_json(const PointEstimate& change) {
-  return change.values > 0 ? difference_json(change, 0.01) : Json{{"text", change.absence}};
 }
 
 /// Names the first few of some metrics.
@@ -194,7 +196,8 @@ class SweepPages {
   ReportPage page() {
     Json about = data();
     about["differences"] = differences();
-    for (const std::string& note : notes_on_percentiles()) about["notes"].push_back(note);
+    about["unmeasured"] = unmeasured_metrics();
+    add_note_on_percentiles(about["notes"]);
     for (const std::string& note : notes_on_settings("")) about["notes"].push_back(note);
     return {about.at("title"), about.at("sentence"), table_.pack(about)};
   }
@@ -229,11 +232,7 @@ class SweepPages {
         const RunProgress own = sweep.progress.of_point(sweep.plan, points.size() - sweep.first_point);
         points.push_back({{"values", values_of(sweep, point)}, {"command", reproduce_command(sweep.plan, point)}});
         const PointCaveats caveats = statistics_.caveats(points.size() - 1);
-        points.back().update({{"saturated", caveats.is_saturated()},
-                              {"saturated_runs", caveats.saturated},
-                              {"with_results", caveats.with_results},
-                              {"failed", caveats.failed},
-                              {"incomplete", caveats.incomplete}});
+        points.back().update({{"saturated_runs", caveats.saturated}, {"failed", caveats.failed}});
         if (sweep.plan.provenance.version != CONCLAVE_VERSION) points.back()["release"] = sweep.plan.provenance.version;
         if (own.planned == 0) points.back()["skipped"] = true;  // by the search for a limit
         tried += own.planned > 0;
@@ -261,6 +260,7 @@ class SweepPages {
     about["parameters"] = parameters();
     about["metrics"] = metrics(statistics_.metrics(true));
     about["totals"] = metrics(totals());
+    for (const auto& [mark, meaning] : mark_meanings()) about["meanings"][std::string(1, mark)] = meaning;
     about["has_named_metrics"] = statistics_.has_named_metrics();
     about["has_default_metrics"] = has_default_metrics_;
     about["figures"] = figures();
@@ -284,26 +284,32 @@ class SweepPages {
     if (std::find(texts.begin(), texts.end(), text) == texts.end()) texts.push_back(text);
   }
 
-  bool lacks_units(const MetricSamples& metric) const {
-    return std::ranges::any_of(all_points(points_),
-                               [&](std::size_t point) { return !metric.at(point).absence.empty(); });
+  void add_note_on_percentiles(Json& notes) const {
+    std::vector<std::string> not_pooled;
+    for (const MetricSamples* metric : statistics_.metrics(true))
+      if (metric->summary() == SeedSummary::mean_of_percentiles) not_pooled.push_back(metric->label);
+    if (not_pooled.empty()) return;
+    notes.push_back(
+        fmt::format("The values of {} are means of each run's percentile, which are biased if the runs are short.",
+                    metric_labels_text(not_pooled)));
   }
 
-  std::vector<std::string> notes_on_percentiles() const {
-    std::vector<std::string> too_few, not_pooled, notes;
-    for (const MetricSamples* metric : statistics_.metrics(true)) {
-      if (lacks_units(*metric)) too_few.push_back(metric->label);
-      if (metric->summary() == SeedSummary::mean_of_percentiles) not_pooled.push_back(metric->label);
-    }
+  /// The metrics that a sweep file names, and that no run has. The parts of a latency count as one.
+  Json unmeasured_metrics() const {
+    std::set<std::string> known;
+    for (const MetricSamples* metric : statistics_.metrics(true)) known.insert({metric->name, metric->entry_of});
+    for (const MetricSamples* total : totals()) known.insert(total->name);
 
-    if (!too_few.empty())
-      notes.push_back(
-          fmt::format("Some points have no value for {}, because of {}.", metric_labels_text(too_few), kTooFewUnits));
-    if (!not_pooled.empty())
-      notes.push_back(
-          fmt::format("The values of {} are means of each run's percentile, which are biased if the runs are short.",
-                      metric_labels_text(not_pooled)));
-    return notes;
+    Json list = Json::array();
+    for (const Part& sweep : sweeps_)
+      for (const Json& declared : declared_metrics(sweep.plan)) {
+        MetricSamples metric;
+        metric.name = declared.value("part_of", declared.value("name", ""));
+        metric.label = declared.value("whole_label", declared.value("label", ""));
+        if (!declared.value("optional", false) && known.insert(metric.name).second)
+          list.push_back(metrics({&metric}).front());
+      }
+    return list;
   }
 
   Json parameters() const {
@@ -357,23 +363,21 @@ class SweepPages {
     return list;
   }
 
-  /// Lists each point of a later design with its `baseline` point, and by metric the difference to it and its `change`
-  /// as on the console. A metric without a pair of runs has no entry.
+  /// Lists each point of a later design with its `baseline` point, and by metric the estimates of the difference to it
+  /// and of the change, as on the console.
   Json differences() const {
     Json list = Json::array();
     std::vector<const MetricSamples*> named = statistics_.metrics(false);
     for (const MetricSamples* total : totals()) named.push_back(total);
-    std::vector<double> factors(named.size());
-    std::ranges::transform(named, factors.begin(), [](const MetricSamples* one) { return one->display_unit().second; });
     for (const Part& sweep : sweeps_)
       for (const auto& [own, first] : baseline_points(sweep.plan, all_points(sweep.plan.points.size()))) {
         const std::size_t point = sweep.first_point + own, baseline = sweep.first_point + first;
         Json metrics = Json::object();
-        for (std::size_t i = 0; i < named.size(); i++) {
-          const PointEstimate paired = named[i]->difference(point, baseline);
-          if (paired.values == 0) continue;
-          metrics[named[i]->name] = difference_json(paired, factors[i]);
-          metrics[named[i]->name]["change"] = change_json(named[i]->change(point, baseline));
+        for (const MetricSamples* metric : named) {
+          const PointEstimate paired = metric->difference(point, baseline), change = metric->change(point, baseline);
+          const std::string mark = difference_mark(paired, metric->at(point), metric->at(baseline));
+          metrics[metric->name] = Json::array(
+              {estimate_json(paired.values, paired, mark), estimate_json(change.values, change, absence_mark(change))});
         }
         list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
       }
@@ -425,19 +429,26 @@ class SweepPages {
             {"is_approximate", curve.is_approximate}};
   }
 
-  /// An estimate is [values, mean, half-width] in the stored unit, and then the ends of an interval that is not
-  /// symmetric.
+  /// The entries of a curve have the marks of the whole curve, because a run need not have each step or bucket.
+  Json estimates_of(const MetricSamples& metric) const {
+    const bool is_histogram = metric.shape == MetricShape::histogram;
+    const bool is_curve = is_histogram || metric.shape == MetricShape::steps;
+    const bool is_duration = is_histogram || (metric.is_duration() && !step_times_.contains(metric.entry_of));
+
+    Json estimates = Json::array();
+    for (std::size_t point = 0; point < points_; point++) {
+      const PointCaveats caveats = statistics_.caveats(point);
+      const PointEstimate estimate = metric.at(point), of_all_runs{.values = caveats.with_results};
+      const std::string marks =
+          estimate_marks(caveats, is_curve ? of_all_runs : estimate, is_complete_[point], is_duration);
+      estimates.push_back(estimate_json(metric.runs_at(point), estimate, marks));
+    }
+    return estimates;
+  }
+
   Json metrics(const std::vector<const MetricSamples*>& listed) const {
     Json list = Json::array();
     for (const MetricSamples* metric : listed) {
-      Json estimates = Json::array();
-      for (std::size_t point = 0; point < points_; point++) {
-        const auto [values, mean, half, interval, units, absence] = metric->at(point);
-        estimates.push_back(
-            Json::array({metric->runs_at(point), values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json()}));
-        if (interval && !half)
-          estimates.back().insert(estimates.back().end(), {Json(interval->low), Json(interval->high)});
-      }
       const auto [unit, factor] = metric->display_unit();
       list.push_back({{"name", metric->name},
                       {"label", metric->label},
@@ -446,13 +457,11 @@ class SweepPages {
                       {"factor", factor},
                       {"median", metric->median},
                       {"summary", name_of(metric->summary())},
-                      {"absence", lacks_units(*metric) ? kTooFewUnits : ""},
                       {"shape", name_of(metric->shape)},
                       {"entry_of", metric->entry_of},
                       {"is_time", step_times_.contains(metric->entry_of)},
-                      {"is_duration", metric->is_duration()},
                       {"references", references_of(*metric)},
-                      {"estimates", std::move(estimates)}});
+                      {"estimates", estimates_of(*metric)}});
       if (const auto part = latency_parts_.find(metric->name); part != latency_parts_.end())
         for (const char* key : {"part_of", "whole_label", "part"}) list.back()[key] = part->second.at(key);
     }
@@ -481,8 +490,7 @@ class SweepPages {
     const Store store(stored.database, Store::Access::read);
     Part sweep{stored.database, stored.plan, points_};
     statistics_.present(sweep.plan);
-    const Json metrics =
-        sweep.plan.presentation.empty() ? Json::array() : parse_json<Json>(sweep.plan.presentation).at("metrics");
+    const Json metrics = declared_metrics(sweep.plan);
     for (const Json& metric : metrics) has_default_metrics_ = has_default_metrics_ || metric.value("optional", false);
     for (const Json& metric : metrics)
       if (metric.contains("part_of")) latency_parts_.try_emplace(metric.at("name").get<std::string>(), metric);
@@ -507,6 +515,8 @@ class SweepPages {
     });
 
     sweep.precision = precision.points(sweep.plan);
+    for (std::size_t point = 0; point < sweep.plan.points.size(); point++)
+      is_complete_.push_back(sweep.progress.of_point(sweep.plan, point).complete());
     points_ += sweep.plan.points.size();
     sweeps_.push_back(std::move(sweep));
   }
@@ -561,6 +571,7 @@ class SweepPages {
   std::vector<Part> sweeps_;
   std::vector<std::string> paths_;
   std::size_t points_ = 0;
+  std::vector<bool> is_complete_;  ///< For each point, whether all its runs are done.
   SweepTable table_;
   PointStatistics statistics_;
   std::set<std::string> step_times_;             ///< the metrics that are the starts of the steps of a time series

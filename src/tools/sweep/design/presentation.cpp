@@ -69,8 +69,10 @@ const ParamTable& FigureSection::params() {
           .add("series", &FigureSection::series, "the parameter that selects colour and marker; by default `design`")
           .add("panels", &FigureSection::panels, "a parameter with a panel for each of its values")
           .add("where", &FigureSection::where, "the points to draw, as in `--where`")
-          .add("marks", &FigureSection::marks,
-               "the marks of points to draw, among `saturated`, `failed`, `incomplete` and `missing`; by default all")
+          .add(
+              "marks", &FigureSection::marks,
+              "the marks of points to draw, among `saturated`, `failed`, `incomplete`, `missing` and `not_counted`; by "
+              "default all")
           .add("columns", &FigureSection::columns, "panels in a row; 1 fits a paper's column, and more its page",
                {.least = 1, .most = 4});
   return table;
@@ -197,7 +199,7 @@ class PresentationReader {
   }
 
   const std::vector<std::string>& marks(const std::vector<std::string>& names, Location at) {
-    const std::vector<std::string> known{"saturated", "failed", "incomplete", "missing"};
+    const std::vector<std::string> known{"saturated", "failed", "incomplete", "missing", "not_counted"};
     for (const std::string& name : names)
       if (std::ranges::count(known, name) == 0)
         diagnostics_.error(at, fmt::format("unknown mark `{}`", name), suggestion(name, known));

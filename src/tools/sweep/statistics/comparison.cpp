@@ -15,6 +15,7 @@
 #include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/run/results/figure_values.hpp"
+#include "tools/sweep/statistics/estimate_marks.hpp"
 #include "tools/sweep/statistics/summary.hpp"
 
 namespace conclave {
@@ -24,55 +25,28 @@ namespace {
 constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16;
 constexpr std::string_view kPooledCaption = "a latency percentile is that of the units of all seeds together";
 
-/// The letters that qualify a mean.
-class CaveatMarks {
+/// Appends marks to the cells of tables, and explains those that it has seen.
+class MarkLegend {
  public:
-  /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
-  std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
-    std::string found;
-    if (caveats.incomplete > 0 && is_duration)
-      found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
-    if ((estimate.values < caveats.with_results && estimate.absence.empty()) || !complete)
-      found += use('M', "missing: some runs are not done, or lack the metric");
-    if (caveats.partly_counted > 0)
-      found += use('N', "not counted: a run leaves out work of agents that were Byzantine or down");
-    if (caveats.is_saturated())
-      found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
-    if (!estimate.absence.empty()) found += of_absence(estimate);
-
-    if (!found.empty()) found.insert(0, " ");
-    if (caveats.failed == 0) return found;
-    return fmt::format(" {}{}{}", use('F', "failed: this many runs failed a check or have no results"), caveats.failed,
-                       found);
-  }
-
-  /// Requires an estimate that says why it has no value. Only a percentile counts its units.
-  char of_absence(const PointEstimate& estimate) {
-    if (estimate.units > 0) return use('T', kTooFewUnits);
-    return use('Z', "zero: there is no change in per cent, because the first design's interval includes 0");
+  std::string marked(const std::string& text, const std::string& marks) {
+    seen_.insert(marks.begin(), marks.end());
+    return marks.empty() ? text : fmt::format("{} {}", text, marks);
   }
 
   /// Returns estimate_text(), with a mark if the estimate says why it has no value.
   std::string marked_text(const PointEstimate& estimate, double factor, bool with_sign) {
-    const std::string text = estimate_text(estimate, factor, with_sign);
-    return estimate.absence.empty() ? text : fmt::format("{} {}", text, of_absence(estimate));
+    return marked(estimate_text(estimate, factor, with_sign), absence_mark(estimate));
   }
 
-  char use(char mark, std::string_view meaning) {
-    meanings_[mark] = meaning;
-    return mark;
-  }
-
-  /// A line for each mark that was used.
   std::vector<std::string> legend() const {
     std::vector<std::string> lines;
-    lines.reserve(meanings_.size());
-    for (const auto& [mark, meaning] : meanings_) lines.push_back(fmt::format("  {}  {}", mark, meaning));
+    for (const auto& [mark, meaning] : mark_meanings())
+      if (seen_.contains(mark)) lines.push_back(fmt::format("  {}  {}", mark, meaning));
     return lines;
   }
 
  private:
-  std::map<char, std::string_view> meanings_;
+  std::set<char> seen_;
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
@@ -213,10 +187,10 @@ class SweepComparison {
       rows.push_back({limit.group.name, limit_text(plan_, limit), limit_interval_text(plan_, limit)});
       if (!limit.found) continue;
       const std::size_t point = *limit.found;
-      rows.back().push_back(fmt::format("{} of {}{}", summary_.progress.met_runs(plan_, point).value_or(0),
-                                        plan_.repetitions,
-                                        marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true,
-                                                  std::ranges::any_of(metrics, &MetricSamples::is_duration))));
+      rows.back().push_back(marks_.marked(
+          fmt::format("{} of {}", summary_.progress.met_runs(plan_, point).value_or(0), plan_.repetitions),
+          estimate_marks(statistics_.caveats(point), {.values = plan_.repetitions}, true,
+                         std::ranges::any_of(metrics, &MetricSamples::is_duration))));
       for (const MetricSamples* metric : metrics)
         rows.back().push_back(marks_.marked_text(metric->at(point), metric->display_unit().second, false));
     }
@@ -235,12 +209,11 @@ class SweepComparison {
       const std::vector<SampledEffect> effects = sampled_effects(plan_, summary_.points, *metric);
       const bool omits_points =
           std::ranges::any_of(summary_.points, [&](std::size_t point) { return !metric->at(point).absence.empty(); });
-      const std::string mark = omits_points ? fmt::format(" {}", marks_.use('T', kTooFewUnits)) : "";
 
       for (std::size_t i = 0; i < effects.size(); i++) {
         const std::size_t row = i % plan_.sampled.size();
         if (row == 0) rows.front().push_back(effects[i].group.name);
-        rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true) + mark);
+        rows[row + 1].push_back(marks_.marked(estimate_text(effects[i].correlation, 1, true), omits_points ? "T" : ""));
         has_gaps = has_gaps || (effects[i].correlation.values == 0 && !omits_points);
       }
       result_.tables.push_back(
@@ -329,9 +302,9 @@ class SweepComparison {
       if (own == cells_.end()) continue;
 
       const PointEstimate estimate = metric.at(own->second);
-      mean = estimate_text(estimate, factor, false) +
-             marks_.of(statistics_.caveats(own->second), estimate,
-                       summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
+      const bool complete = summary_.progress.of_point(plan_, own->second).complete();
+      mean = marks_.marked(estimate_text(estimate, factor, false),
+                           estimate_marks(statistics_.caveats(own->second), estimate, complete, metric.is_duration()));
       present = true;
 
       const bool is_repeated = metric.runs_at(own->second) > 1;
@@ -342,11 +315,8 @@ class SweepComparison {
 
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
-      difference = marks_.marked_text(paired, factor, true);
-      if (paired.absence.empty() && paired.values < std::max(estimate.values, metric.at(first->second).values)) {
-        difference += " U";
-        marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
-      }
+      difference = marks_.marked(estimate_text(paired, factor, true),
+                                 difference_mark(paired, estimate, metric.at(first->second)));
       compared = true;
 
       if (paired.mean != 0 && is_throughput(metric) && std::abs(paired.mean) < kSimilarShare * estimate.mean &&
@@ -454,7 +424,7 @@ class SweepComparison {
   std::set<std::pair<std::string, std::string>> similar_throughputs_;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
-  CaveatMarks marks_;
+  MarkLegend marks_;
   ComparedPoints result_;
 };
 
@@ -505,14 +475,14 @@ ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const W
 
 std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {
   if (metrics.empty()) return {};
-  CaveatMarks marks;
+  MarkLegend marks;
   TextRows rows;
   for (const MetricSamples& metric : metrics) {
     const auto [unit, factor] = metric.display_unit();
     const PointEstimate estimate = metric.at(0);
     rows.emplace_back().push_back(metric_heading(metric, unit));
-    rows.back().push_back(estimate_text(estimate, factor, false) +
-                          marks.of(caveats, estimate, complete, metric.is_duration()));
+    rows.back().push_back(marks.marked(estimate_text(estimate, factor, false),
+                                       estimate_marks(caveats, estimate, complete, metric.is_duration())));
   }
 
   std::vector<std::string> caption = marks.legend();

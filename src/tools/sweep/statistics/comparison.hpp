@@ -14,8 +14,6 @@
 //
 // Signing keys, the process numbers of external programs and the values of a liar's own wrong answers also follow an
 // agent's position in the scenario.
-//
-// Among the marks, `I` ignores work that is merely in flight at the end, and `S` counts only the runs with results.
 #pragma once
 
 #include <cstdint>

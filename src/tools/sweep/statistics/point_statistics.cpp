@@ -132,6 +132,7 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   using Scale = std::vector<std::pair<std::string, double>>;
   constexpr double kHoursFromNs = 1e13;  // as in rounded()
   if (share) return {"%", 0.01};
+  if (converted) return {unit, 1};
 
   std::vector<double> means;
   for (const auto& [point, samples] : samples_) {
@@ -181,6 +182,7 @@ void PointStatistics::present(const SweepPlan& plan) {
     metric.label = each.at("label");
     metric.share = each.at("share");
     metric.median = each.value("median", false);
+    metric.converted = each.value("converted", false);
     metric.shape = metric_shape_named(each.value("shape", ""));
     const std::string path = each.value("path", "");
     const bool is_flag = path.ends_with(".saturated") && path.find_first_of(" +*/(") == std::string::npos;

@@ -35,6 +35,7 @@ class MetricSamples {
   bool binary = false;            ///< by its definition, each run has 0 or 100%
   bool median = false;            ///< summarised by the median over seeds instead of the mean
   bool takes_percentile = false;  ///< See takes_latency_percentile().
+  bool converted = false;         ///< The sweep file has chosen the unit, so it is shown in that.
   MetricShape shape = MetricShape::number;
   std::string entry_of;  ///< for `NAME[3]`, the declared metric NAME
 

@@ -6,7 +6,7 @@ export const figureNotes = (notes) => notes.some(Boolean) && h("p", { class: "qu
 
 /** `drawing` gives the text of an SVG, and `rows` the rows of a table, with the names of its columns first. */
 export function figure(title, { drawing, rows }, ...content) {
-  const file = title.toLowerCase().replace(/[^a-z0-9]+/g, "_");
+  const file = title.toLowerCase().replace(/[^\p{L}\p{M}\p{N}]+/gu, "_");
   const button = (label, about, act) => h("button", { type: "button", "aria-label": `${title}: save ${about}`, onclick: act }, label);
   return h("figure", {},
     h("figcaption", {}, h("strong", {}, title), h("span", { class: "buttons" },

@@ -1,15 +1,16 @@
 // The report of a sweep: its figure, its problems, and a row for each point.
 import { commandColumns } from "./command.js";
 import { h, section } from "./dom.js";
-import { UNSET, axesOf, exactly } from "./figure/axes.js";
-import { firstPlot } from "./figure/lines.js";
+import { UNSET, axesOf, exactly, metricAxis } from "./figure/axes.js";
+import { estimateColumns } from "./figure/estimates.js";
+import { firstPlot, parameterColumns } from "./figure/lines.js";
 import { referenceColumns } from "./figure/references.js";
 import { numbersOf } from "./figure/view.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
-import { differenceSection, intervalColumns, resultSentence } from "./sweep_result.js";
+import { differenceSection, legendOfMarks, resultSentence } from "./sweep_result.js";
 import { table } from "./table.js";
-import { estimateText, quantity } from "./units.js";
+import { estimateText } from "./units.js";
 
 function sweepOf(about) {
   const { columns, points } = about;
@@ -25,17 +26,11 @@ function sweepOf(about) {
   const changeColumn = (pointOf) => ({ name: "change", isKey: true, value: (row) => changeAt(pointOf(row)) });
   return {
     ...axes,
+    unmeasured: about.unmeasured.map(metricAxis),
     runs,
     runsByPoint,
     commandOf: (run) => ({ command: `${points[run.point].command} --seed ${run.seed}`, release: points[run.point].release }),
-    /** Table columns for the parameters. They sort by value, and the CSV file has the text with its unit. */
-    parameterColumns: (pointOf) => about.sensitivity ? [changeColumn(pointOf)] : axes.parameters.map(({ label, path, texts }) => ({
-      name: label,
-      path,
-      isKey: true,
-      value: (row) => texts[pointOf(row)],
-      order: (row) => quantity(texts[pointOf(row)]) ?? texts[pointOf(row)],
-    })),
+    parameterColumns: (pointOf) => (about.sensitivity ? [changeColumn(pointOf)] : parameterColumns(axes, pointOf)),
   };
 }
 
@@ -47,9 +42,7 @@ function pointsSection(sweep) {
   const commandOf = (point) => (runs(point) ? sweep.commandOf(runsByPoint[point][0]) : points[point]);
   const partial = ({ size }, point) => size > 0 && size < runs(point);
   const metricColumns = ({ name, title, estimates }) => [
-    { name: title, value: (point) => estimates[point].mean, show: (point) => estimateText(estimates[point]) },
-    ...intervalColumns(title, sweep.all, (point) => estimates[point]),
-    { name: `${title}, number of values`, value: (point) => estimates[point].size, onlyInCsv: true },
+    ...estimateColumns(title, (point) => estimates[point]),
     estimates.some(partial) && {
       name: `runs with ${name}`, value: (point) => estimates[point].size, show: (point) => `${estimates[point].size} of ${runs(point)}` },
   ];
@@ -64,7 +57,8 @@ function pointsSection(sweep) {
     ...sweep.metrics.flatMap(metricColumns),
     ...commandColumns(sweep.all, commandOf, command),
     ...referenceColumns(sweep.metrics).map((column) => ({ ...column, show: (point) => estimateText(exactly(column.value(point))) })),
-  ].filter(Boolean), sweep.all, "points"));
+  ].filter(Boolean), sweep.all, "points"),
+  legendOfMarks(sweep, sweep.metrics.flatMap(({ estimates }) => sweep.all.map((point) => estimates[point]))));
 }
 
 const textColumns = (names) => Object.entries(names).map(([key, name]) => ({ name, value: (row) => row[key] }));
@@ -91,8 +85,8 @@ function defaultFigures(sweep, about) {
   if (steps.length > 0 && !steps.some(({ isTime }) => isTime)) curves.push({ y: steps.map(({ name }) => ({ metric: name })) });
 
   const others = [...sweep.stacks.map(({ name }) => ({ bars: { metric: name } })), ...curves];
-  if (!others.length) return hasLines ? [{ omitsConstants: true }] : [];
-  return numbers.length > 0 && sweep.parameters.length > 0 ? [{ omitsConstants: true, hasFiguresBeside: true }, ...others] : others;
+  if (!others.length) return hasLines ? [{}] : [];
+  return numbers.length > 0 && sweep.parameters.length > 0 ? [{ hasFiguresBeside: true }, ...others] : others;
 }
 
 export function sweepReport(about) {

@@ -2,13 +2,12 @@
 import { elementOf, h, isNarrow, section } from "./dom.js";
 import { figure } from "./figure.js";
 import { suitsLogarithm } from "./figure/axes.js";
-import { PARTS } from "./figure/latency_parts.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot, savedPlot } from "./figure/plot.js";
-import { referenceColumns } from "./figure/references.js";
 import { tornado } from "./figure/tornado.js";
-import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
+import { choicesOf, drawableLines, viewOf } from "./figure/view.js";
+import { csvRows } from "./table.js";
 
 const LINES_AT_FIRST = 7; // one for each colour
 const DRAG_LEAST = 0.02; // of the width, for a zoom
@@ -24,39 +23,8 @@ function titleOf({ xs, ys, colour, bars, label }) {
   return colour ? `${colour.label} against ${labelsOf([...xs, ...ys])}` : `${labelsOf(ys)} against ${labelsOf(xs)}`;
 }
 
-/** A row for each step or bucket of the curves that are drawn. */
-const curveRows = ({ x, panels }) => [["panel", "line", x.title, "quantity", "value", "low", "high", "number of values"],
-  ...panels.flatMap((panel) => panel.lines.flatMap((line) => line.points.filter((point) => !point.isEnd).map((point) =>
-    [panel.title ?? "", line.name, point.x.mean, panel.y.title, point.y.mean, point.y.low, point.y.high, point.y.size])))];
-
-/** The CSV file has a row for each point, line by line, also of the lines that are not drawn. */
-function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
-  const metrics = colour ? [colour] : isMetric(x) && ys.every((y) => y.title !== x.title) ? [x, ...ys] : ys;
-  const titles = ({ title }) => [title, `${title}, half-width of the 95% confidence interval`, `${title}, number of values`];
-  const skewed = metrics.filter(({ estimates }) => estimates.some(({ half, low, high }) => half === null && low < high));
-  const references = referenceColumns(metrics);
-  return [
-    [...parameters.map(({ label }) => label), ...metrics.flatMap(titles), "saturated runs",
-      ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`]), ...references.map(({ name }) => name)],
-    ...lines.flatMap((line) => line.points).map((point) => [
-      ...parameters.map(({ texts }) => texts[point]),
-      ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),
-      points[point].saturated_runs,
-      ...skewed.flatMap(({ estimates: { [point]: { mean, low, high } } }) => (mean === null ? [null, null] : [low, high])),
-      ...references.map(({ value }) => value(point))])];
-}
-
-/** A row for each point, also of those without a bar. */
-function pointBarRows({ parameters, points }, { allBars, unit }) {
-  return [[...parameters.map(({ label }) => label), ...PARTS.map(({ key }) => `${key} [${unit}]`), "number of values", "failed runs", "incomplete runs", "saturated runs"],
-    ...allBars.map(({ point, parts, size }) => [...parameters.map(({ texts }) => texts[point]), ...PARTS.map(({ key }) => parts[key]),
-      size, points[point].failed, points[point].incomplete, points[point].saturated_runs])];
-}
-
-function savedFigure(sweep, view, picture) {
-  const rows = () => (view.bars ? pointBarRows(sweep, view) : view.isCurves ? curveRows(view) : rowsOf(sweep, view));
-  return figure(titleOf(view), { drawing: () => `${markup(savedPlot(view))}\n`, rows }, picture);
-}
+const savedFigure = (view, picture) =>
+  figure(titleOf(view), { drawing: () => `${markup(savedPlot(view))}\n`, rows: () => csvRows(view.table.columns, view.table.rows) }, picture);
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */
 function zoomablePlot(view, description, zoom) {
@@ -128,7 +96,7 @@ class SweepFigure {
   }
 
   listLines(along) {
-    const lines = linesOf(this.sweep, { points: this.sweep.all, along }).lines.slice(0, LINES_MAX);
+    const lines = drawableLines(linesOf(this.sweep, { points: this.sweep.all, along }).lines).shown;
     const hidden = (this.state.hidden = new Set(lines.slice(LINES_AT_FIRST).map((line) => line.number)));
     const show = (line, shown) => {
       if (shown) hidden.delete(line.number);
@@ -153,9 +121,10 @@ class SweepFigure {
       points: sweep.all, along: state.along, hidden: [...state.hidden],
       x: { ...state.x, log: state.logX, min, max }, ys: [{ ...state.y, log: state.logY }] });
     this.holder.replaceChildren(
-      savedFigure(sweep, view, zoomablePlot(view, `${titleOf(view)}. The CSV file has the values.`, (range) => this.change({ range }))),
+      savedFigure(view, zoomablePlot(view, `${titleOf(view)}. The CSV file has the values.`, (range) => this.change({ range }))),
       h("p", { class: "quiet", role: "status" }, view.caption,
-        state.range ? " Zoomed; double-click to see all points." : " Drag across the plot to zoom."));
+        state.range && " Zoomed.",
+        h("span", { class: "on-screen" }, state.range ? " Double-click to see all points." : " Drag across the plot to zoom.")));
   }
 }
 
@@ -166,7 +135,7 @@ export function declaredFigure(sweep, declared) {
   const view = viewOf(sweep, choices);
   const { tree, width } = plot(isNarrow() ? { ...view, columns: 1 } : view, PAGE_COLOURS);
   const picture = h("div", { class: "picture", role: "img", "aria-label": `${titleOf(view)}. The CSV file has the values.` }, elementOf(tree));
-  const holder = h("div", {}, savedFigure(sweep, view, picture), h("p", { class: "quiet" }, view.caption));
+  const holder = h("div", {}, savedFigure(view, picture), h("p", { class: "quiet" }, view.caption));
   holder.style.maxWidth = `${Math.max(width * PIXELS_PER_UNIT, SIZE_WITH_CONTROLS.width)}px`;
   return holder;
 }

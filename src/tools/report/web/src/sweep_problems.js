@@ -1,5 +1,6 @@
 // The failed checks, aborted runs, warnings and missing values of a sweep: summarised by cause, and listed by run.
 import { commandColumns } from "./command.js";
+import { cut } from "./cut.js";
 import { folded, h, section, withCode } from "./dom.js";
 import { table } from "./table.js";
 import { count } from "./units.js";
@@ -17,9 +18,9 @@ function failuresOf(result) {
 /** The first label of a group, and the others folded away. */
 function labelsOf({ labels }) {
   const [first, ...others] = labels.values();
+  const { shown, notice } = cut(others, LABELS_MAX, "texts", "`conclave sweep export` has the others.");
   return h("div", {}, withCode(first), others.length > 0 &&
-    h("details", {}, h("summary", {}, `${others.length} more of this kind`), others.slice(0, LABELS_MAX).map((label) => h("p", {}, label)),
-      others.length > LABELS_MAX && h("p", {}, "`conclave sweep export` has the others.")));
+    h("details", {}, h("summary", {}, `${others.length} more of this kind`), [...shown, notice].filter(Boolean).map((text) => h("p", {}, text))));
 }
 
 /**
@@ -51,11 +52,11 @@ function summary(sweep, title, causesOf, name) {
   ], rows, name)];
 }
 
-/** Returns a function that names the metrics which a run lacks, although other runs of its point have them. */
+/** Returns a function that names the metrics which a run lacks. A default metric counts only if other runs of its point have it. */
 function lackedMetrics(sweep) {
   const byName = new Map(sweep.metrics.map((metric) => [metric.name, metric]));
   return ({ point, result }) => [...new Set(result.lacks.map((name) => byName.get(name))
-    .filter((metric) => metric?.estimates[point].size > 0).map((metric) => metric.part_of ?? metric.name))];
+    .filter((metric) => metric && (!sweep.hasDefaultMetrics || metric.estimates[point].size > 0)).map((metric) => metric.part_of ?? metric.name))];
 }
 
 function byRun(sweep, lacked) {

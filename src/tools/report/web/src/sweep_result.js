@@ -1,162 +1,194 @@
 // What a sweep has found: its result in words, and the differences between its designs.
+//
+// Both are written from one state for each metric at each point. A state has a `reason` if the metric was not compared there.
+// Otherwise its `sign` is 1 or -1 if the metric differs clearly, and 0 if it does not.
+import { cut, listed } from "./cut.js";
 import { h, section } from "./dom.js";
-import { MARKS, grouped, lacksValues } from "./figure/axes.js";
+import { grouped } from "./figure/axes.js";
+import { estimateColumns, estimateOf, hasMark, joinedMarks, lettersOf, markLegend, markName, markedText } from "./figure/estimates.js";
 import { DESIGN_PATHS, pointName, varyingAmong } from "./figure/lines.js";
 import { numbersOf } from "./figure/view.js";
 import { table } from "./table.js";
-import { NO_VALUE, count, counted, estimateText, rounded } from "./units.js";
+import { changeText, count, counted, rangeText, rounded } from "./units.js";
 
 const DESIGNS_NAMED_MAX = 4;
 const POINTS_NAMED_MAX = 3;
-
-const withUnit = (text, unit) => (unit === "%" ? `${text}%` : `${text} ${unit}`.replace(" 1/", "/").trim());
+const METRICS_NAMED_MAX = 6;
+const REASONS_NAMED_MAX = 6;
+const NO_PAIR = [0, null, null, ""];
 
 /** Returns 1 or -1 if a paired difference lies above or below 0, with its whole interval if it has one; otherwise 0. */
-const signOf = ({ value, low = value, high = value }) => Number(low > 0) - Number(high < 0);
+const signOf = ({ low, high }) => Number(low > 0) - Number(high < 0);
 
-/** The size of some differences of one sign, such as `20% to 31%`. It is in the metric's unit for a share, or if a baseline may be 0. */
-function sizeText(metric, rows) {
-  const differences = rows.map((row) => row.metrics[metric.name]);
-  const isRelative = metric.unit !== "%" && differences.every(({ change }) => change.value !== undefined);
-  const sizes = differences.map((paired) => Math.abs((isRelative ? paired.change : paired).value)).sort((a, b) => a - b);
-  const ends = [...new Set([sizes[0], sizes[sizes.length - 1]].map((size) => rounded(size, 2)))];
-  if (metric.unit === "%") return `${ends.join(" to ")} percentage points`;
-  return ends.map((end) => withUnit(end, isRelative ? "%" : metric.unit)).join(" to ");
+/** All that the sweep file names. The parts of a latency count as their total. */
+const declaredOf = (sweep) => [...numbersOf(sweep), ...sweep.totals, ...sweep.unmeasured, ...sweep.series];
+const partsOf = (sweep) => sweep.metrics.filter((metric) => metric.part_of);
+
+/** Why a metric has no single value at a point; null if it has one. */
+function absenceOf(sweep, metric, point) {
+  if (metric.entries) return "a series has no single value";
+  const estimate = metric.estimates[point];
+  if (estimate.mean !== null) return null;
+  if (hasMark(estimate, "T")) return "too few units";
+  if (sweep.runsByPoint[point].length === 0) return "no run is done";
+  return hasMark(estimate, "F") ? "runs failed, and none has a value" : "no run has a value";
 }
 
-const hasValue = (metric, point) => metric.estimates[point].mean !== null;
+/** The names of a row's design and of its baseline. */
+function designNames(sweep, { point, baseline }) {
+  const varying = varyingAmong(sweep, [point, baseline]);
+  const designs = varying.filter(({ path }) => DESIGN_PATHS.includes(path));
+  return [point, baseline].map((each) => pointName(designs.length ? designs : varying, each));
+}
 
-/** The metrics that can be a sweep's main result: its numbers, the totals of its latencies, and then their parts and the entries of lists. */
-const candidatesOf = (sweep) => [...numbersOf(sweep), ...sweep.totals, ...sweep.metrics.filter((metric) => metric.part_of || metric.entry_of)];
+/** The state of a metric in a row of report_sweep_data.cpp. Its `difference` and its `change` also have the marks of both points. */
+function pairedState(sweep, metric, row) {
+  const { point, baseline } = row;
+  const sides = metric.entries ? [] : [point, baseline].map((each) => metric.estimates[each]);
+  const [difference, change] = (row.metrics[metric.name] ?? [NO_PAIR, NO_PAIR])
+    .map((stored, i) => estimateOf(stored, i === 0 ? metric.factor : 0.01))
+    .map((estimate) => ({ ...estimate, marks: joinedMarks(sweep, [estimate, ...sides]) }));
+  const state = { metric, point, baseline, difference, change };
+  if (difference.mean !== null) return { ...state, sign: signOf(difference) };
 
-/** Says what no sentence has looked at. */
-const curveRemark = (sweep) => sweep.series.some(({ shape }) => shape !== "list") && "Time series and distributions are not compared.";
+  const [own, first] = [point, baseline].map((each) => absenceOf(sweep, metric, each));
+  if (own !== first) return { ...state, reason: designNames(sweep, row).map((name, i) => [own, first][i] && `${[own, first][i]} (${name})`).filter(Boolean).join("; ") };
+  return { ...state, reason: own ?? (hasMark(difference, "T") ? "too few units in the common seeds" : "no seed has a value in both designs") };
+}
+
+/** Names the points of `some` of the `states`. */
+function whereText(sweep, some, states) {
+  if (some.length === states.length) return states.length > 1 ? ` at all ${count(states.length)} points` : "";
+  if (some.length > POINTS_NAMED_MAX) return ` at ${count(some.length)} of ${count(states.length)} points`;
+  const varying = varyingAmong(sweep, states.map(({ point }) => point));
+  return ` at ${some.map(({ point }) => pointName(varying, point)).join(" and at ")}`;
+}
+
+/** The labels of some metrics as the subject of a verb. */
+const withVerb = (metrics, singular, plural) => `${listed(metrics.map(({ label }) => label), METRICS_NAMED_MAX)} ${metrics.length === 1 ? singular : plural}`;
+
+/** Says which metrics were not compared, where, and why. `byMetric` has the states of each metric. */
+function uncomparedSentences(sweep, byMetric) {
+  const gaps = byMetric.flatMap((states) => grouped(states.filter(({ reason }) => reason), ({ reason }) => reason).map((some) =>
+    ({ metric: some[0].metric, clause: `${some.length < states.length ? whereText(sweep, some, states) : ""}: ${some[0].reason}` })));
+  const { shown, notice } = cut(grouped(gaps, ({ clause }) => clause), REASONS_NAMED_MAX, "gaps in the comparison", "The tables have all.");
+  return [...shown.map((alike) => `${withVerb(alike.map(({ metric }) => metric), "was", "were")} not compared${alike[0].clause}.`), notice];
+}
+
+/** The result if no metric differs. It names those that have at least `least` states without a reason. */
+function denial(byMetric, least, words) {
+  const compared = byMetric.filter((states) => states.filter(({ reason }) => !reason).length >= least);
+  const metrics = compared.map(([{ metric }]) => metric);
+  const scope = compared.flat().some(({ reason }) => reason) ? ", as far as there are values" : "";
+  return { metrics, sentences: [metrics.length > 0 && `${withVerb(metrics, "does", "do")} not differ ${words}${scope}.`] };
+}
+
+/** The size and the direction of some differences of one sign. It is in the metric's unit for a share, or if a baseline may be 0. */
+function differenceText(metric, states) {
+  if (metric.unit !== "%" && states.every(({ change }) => change.mean !== null))
+    return changeText(...states.map(({ change, baseline }) => [change.mean, metric.estimates[baseline].mean]));
+  const sizes = states.map(({ difference }) => Math.abs(difference.mean)).sort((a, b) => a - b).map((size) => rounded(size, 2));
+  const unit = metric.unit === "%" ? " percentage points" : ` ${metric.unit}`.replace(" 1/", "/").trimEnd();
+  return `${rangeText(sizes)}${unit} ${states[0].sign < 0 ? "lower" : "higher"}`;
+}
 
 /** Names the part of a total whose clear differences are largest; null for any other metric. */
 function partSentence(sweep, total, rows) {
-  const size = (part) => rows.reduce((sum, { metrics: { [part.name]: paired } }) => sum + (paired && signOf(paired) ? Math.abs(paired.value) * part.factor : 0), 0);
+  const size = (part) => rows.map((row) => pairedState(sweep, part, row)).reduce((sum, { sign, difference }) => sum + (sign ? Math.abs(difference.mean) * part.factor : 0), 0);
   const [largest] = sweep.metrics.filter((part) => part.part_of === total.name && size(part) > 0).sort((a, b) => size(b) - size(a));
   return largest && `The part that differs most is ${largest.part.replaceAll("_", " ")}.`;
 }
 
-/** Says where the metric of one design is lower or higher than that of the first, and where it cannot be compared. `rows` are all of that design. */
-function designSentences(sweep, metric, rows, [design, first]) {
-  const varying = varyingAmong(sweep, rows.map((row) => row.point));
-  const where = (some) => {
-    if (some.length === rows.length) return rows.length > 1 ? ` at all ${count(rows.length)} points` : "";
-    if (some.length > POINTS_NAMED_MAX) return ` at ${count(some.length)} of ${count(rows.length)} points`;
-    return ` at ${some.map((row) => pointName(varying, row.point)).join(" and at ")}`;
-  };
-
-  const paired = rows.filter((row) => row.metrics[metric.name]);
-  const clauses = [[-1, "lower"], [1, "higher"], [0, "not clearly different"]].flatMap(([sign, word]) => {
-    const some = paired.filter((row) => signOf(row.metrics[metric.name]) === sign);
-    const place = some.length === paired.length && paired.length < rows.length ? ` at ${count(some.length)} of ${count(rows.length)} points` : where(some);
-    return some.length ? [`${sign ? `${sizeText(metric, some)} ` : ""}${word}${place}`] : [];
-  });
-
-  const value = paired.length > 0 ? "a value" : `a value for ${metric.label}`;
-  const gaps = [[true, false, `Only ${design} has ${value}`], [false, true, `Only ${first} has ${value}`],
-    [false, false, `Neither ${design} nor ${first} has ${value}`], [true, true, `${design} and ${first} have ${metric.absence ? "too few units in common seeds for" : "no common seed with"} ${value}`]]
-    .map(([inDesign, inFirst, words]) => {
-      const some = rows.filter((row) => !row.metrics[metric.name] && hasValue(metric, row.point) === inDesign && hasValue(metric, row.baseline) === inFirst);
-      return some.length > 0 && `${words}${where(some)}.`;
-    });
-  return [paired.length > 0 && `With ${design} instead of ${first}, ${metric.label} is ${clauses.join(", and ")}.`, partSentence(sweep, metric, rows), ...gaps];
+/** Says where the metric of one design is lower or higher than that of the first. `rows` are all of that design. */
+function designSentences(sweep, metric, rows) {
+  const states = rows.map((row) => pairedState(sweep, metric, row));
+  const clauses = [-1, 1, 0].map((sign) => states.filter((state) => state.sign === sign)).filter((some) => some.length > 0)
+    .map((some) => `${some[0].sign ? differenceText(metric, some) : "not clearly different"}${whereText(sweep, some, states)}`);
+  const [design, first] = designNames(sweep, rows[0]);
+  return [clauses.length > 0 && `With ${design} instead of ${first}, ${metric.label} is ${clauses.join(", and ")}.`, partSentence(sweep, metric, rows)];
 }
 
-/** The sentences about the first metric in which the designs differ, or that only one of them has at some point, and that metric. */
-function designResult(sweep, differences) {
-  const candidates = candidatesOf(sweep);
-  const metric = candidates.find(({ name }) => differences.some((row) => row.metrics[name] && signOf(row.metrics[name]))) ??
-    candidates.find((each) => differences.some((row) => hasValue(each, row.point) !== hasValue(each, row.baseline)));
-  if (!metric) {
-    const compared = differences.filter((row) => candidates.some(({ name }) => row.metrics[name])).length;
-    const scope = compared < differences.length ? ` at the ${count(compared)} of ${count(differences.length)} points that have a pair of values` : "";
-    return { metric: candidates[0], sentences: [compared > 0 ? `No metric differs clearly between the designs${scope}.` : "The designs have no pair of values to compare.", curveRemark(sweep)] };
-  }
+/** The `sentences` about the first metric in which the designs differ, and the `metrics` that they name. */
+function designResult(sweep, rows, byMetric) {
+  const ofParts = partsOf(sweep).map((part) => rows.map((row) => pairedState(sweep, part, row)));
+  const states = [...byMetric, ...ofParts].find((own) => own.some(({ sign }) => sign));
+  if (!states) return denial(byMetric, 1, "clearly between the designs");
 
-  const namesOf = ({ point, baseline }) => {
-    const axes = varyingAmong(sweep, [point, baseline]).filter(({ path }) => DESIGN_PATHS.includes(path));
-    return [point, baseline].map((each) => pointName(axes.length ? axes : varyingAmong(sweep, [point, baseline]), each));
-  };
-  const designs = grouped(differences, (row) => namesOf(row).join());
-  const sentences = designs.slice(0, DESIGNS_NAMED_MAX).flatMap((rows) => designSentences(sweep, metric, rows, namesOf(rows[0])));
-  if (designs.length > DESIGNS_NAMED_MAX) sentences.push(`The table has ${counted(designs.length - DESIGNS_NAMED_MAX, "further design")}.`);
-  if (differences.some((row) => row.metrics[metric.name] && row.metrics[metric.name].low === undefined))
-    sentences.push("Some differences have too few seeds for a confidence interval.");
-  return { metric, sentences };
+  const [{ metric }] = states;
+  const { shown, notice } = cut(grouped(rows, (row) => designNames(sweep, row).join()), DESIGNS_NAMED_MAX, "comparisons", "The table has all.");
+  return { metrics: [metric], sentences: [...shown.flatMap((own) => designSentences(sweep, metric, own)), notice,
+    states.some(({ reason, difference }) => !reason && !difference.hasInterval) && "Some differences have too few seeds for a confidence interval."] };
 }
 
-/** The sentence about the lowest and the highest point of the first metric that varies, and that metric. */
-function rangeResult(sweep) {
-  const candidates = candidatesOf(sweep);
-  const metric = candidates.find(({ varies }) => varies);
-  if (!metric) {
-    const isCompared = candidates.length > 0 && sweep.all.length > 1;
-    return { metric: candidates[0], sentences: isCompared ? ["No metric differs between the points that have it.", curveRemark(sweep)] : [] };
-  }
+/** The same for the lowest and the highest point of the first metric that varies. */
+function rangeResult(sweep, byMetric) {
+  const metric = [...declaredOf(sweep), ...partsOf(sweep)].find(({ varies }) => varies);
+  if (!metric) return denial(byMetric, 2, "between the points");
 
   const { estimates, label, unit } = metric;
   const measured = sweep.all.filter((point) => estimates[point].mean !== null);
   const extreme = (sign) => measured.reduce((best, point) => (sign * estimates[point].mean > sign * estimates[best].mean ? point : best));
-  const at = (point) => `${withUnit(estimateText(estimates[point]), unit)} at ${pointName(varyingAmong(sweep, sweep.all), point)}`;
+  const at = (point) => `${markedText(estimates[point], unit)} at ${pointName(varyingAmong(sweep, sweep.all), point)}`;
   const [lowest, highest] = [extreme(-1), extreme(1)];
   const overlap = estimates[lowest].high >= estimates[highest].low && "The confidence intervals do not separate these two points.";
-  return { metric, sentences: [`Over the ${measured.length < sweep.all.length ? `${count(measured.length)} of ${count(sweep.all.length)} points that have a value` : "points"}, ${label} ranges from ${at(lowest)} to ${at(highest)}.`, overlap] };
+  const scope = measured.length < sweep.all.length ? `${count(measured.length)} of ${count(sweep.all.length)} points that have a value` : "points";
+  return { metrics: [metric], sentences: [`Over the ${scope}, ${label} ranges from ${at(lowest)} to ${at(highest)}.`, overlap] };
 }
 
 /** The result in words. Sampled parameters have their correlations instead, and a sweep without named metrics has no main one. */
-export function resultSentence(sweep, differences) {
-  if (!sweep.hasNamedMetrics || (!differences.length && sweep.parameters.some((axis) => axis.sampled))) return null;
-  const { metric, sentences } = differences.length ? designResult(sweep, differences) : rangeResult(sweep);
+export function resultSentence(sweep, rows) {
+  if (!sweep.hasNamedMetrics || sweep.all.length < 2 || (!rows.length && sweep.parameters.some((axis) => axis.sampled))) return null;
+  const byMetric = declaredOf(sweep).map((metric) => (rows.length ? rows.map((row) => pairedState(sweep, metric, row))
+    : sweep.all.map((point) => ({ metric, point, reason: absenceOf(sweep, metric, point) }))));
+  const { metrics, sentences } = rows.length ? designResult(sweep, rows, byMetric) : rangeResult(sweep, byMetric);
 
-  const has = (mark, point) => (mark === "missing" ? lacksValues(sweep.points[point], metric.estimates[point]) : sweep.points[point][mark]);
-  const caveats = metric ? MARKS.filter((mark) => (mark !== "incomplete" || metric.is_duration) && sweep.all.some((point) => has(mark, point))) : [];
-  return sentences.length > 0 && h("p", { class: "result" }, sentences.filter(Boolean).join(" "),
-    caveats.length > 0 && h("span", { class: "warn" }, ` Some points have ${caveats.map((mark) => `${mark} ${mark === "missing" ? "values" : "runs"}`).join(" or ")}.`));
+  const marks = lettersOf(sweep, metrics.flatMap(({ estimates }) => sweep.all.map((point) => estimates[point])));
+  return h("p", { class: "result" }, [...sentences, ...uncomparedSentences(sweep, byMetric)].filter(Boolean).join(" "),
+    marks.length > 0 && h("span", { class: "warn" }, ` Some points are marked ${marks.map((letter) => `${letter} (${markName(sweep, letter)})`).join(" or ")}.`));
 }
 
-/** The CSV columns for the interval that a cell shows. `estimateOf(row)` is { half, low, high } or nothing. An interval that is not symmetric has no `half`. */
-export function intervalColumns(title, rows, estimateOf) {
-  const column = (name, key) => ({ name: `${title}, ${name}`, value: (row) => (estimateOf(row)?.mean === null ? null : estimateOf(row)?.[key]), onlyInCsv: true });
-  const hasEnds = rows.map(estimateOf).some((estimate) => estimate && estimate.half == null && estimate.low < estimate.high);
-  return [column("half-width of the 95% confidence interval", "half"), ...(hasEnds ? [column("low", "low"), column("high", "high")] : [])];
+/** Explains the marks of a table's estimates. */
+export function legendOfMarks(sweep, estimates) {
+  const lines = markLegend(sweep, estimates);
+  return lines.length > 0 && h("p", { class: "quiet small marks" }, lines.map((line, i) => [i > 0 && h("br"), line]));
 }
 
-/** `rows` are those of report_sweep_data.cpp. A difference omits the seeds for which only one design has a value. */
+/** Changes in per cent add nothing if all differences are 0 or have no value. */
+const hasChanges = (states) => states.some(({ difference }) => difference.mean);
+
+const stateText = ({ reason, sign }) => (reason ? `not compared: ${reason}` : sign ? "differs" : "does not differ clearly");
+
+/** The columns of a metric with a state for each row. A difference omits the seeds for which only one design has a value. */
+function differenceColumns(sweep, states) {
+  const [{ metric }] = states;
+  const cell = (estimate, remark = "") =>
+    h("span", { class: signOf(estimate) ? null : "quiet" }, `${estimate.mean > 0 ? "+" : ""}${markedText(estimate)}${remark}`);
+  const show = (row) => {
+    const { point, baseline, difference, reason } = states[row];
+    if (reason) return h("span", { class: "quiet", title: reason }, `not compared ${difference.marks}`.trim());
+    const runs = Math.max(...[point, baseline].map((each) => sweep.runsByPoint[each].length));
+    return cell(difference, difference.size < runs ? ` (${counted(difference.size, "pair")})` : "");
+  };
+
+  const isEqual = states.every(({ difference: { mean, low, high, marks } }) => mean === 0 && !low && !high && !marks);
+  const [first, ...parts] = estimateColumns(metric.title, (row) => states[row].difference, show);
+  const own = [{ ...first, onlyInCsv: isEqual }, ...parts, { name: `${metric.title}, state`, value: (row) => stateText(states[row]), onlyInCsv: true }];
+  if (!hasChanges(states)) return own;
+  return [...own, ...estimateColumns(`${metric.label}, change [%]`, (row) => states[row].change, (row) => cell(states[row].change))];
+}
+
+/** `rows` are those of report_sweep_data.cpp. */
 export function differenceSection(sweep, rows) {
-  const column = ({ name, title, estimates }) => {
-    const show = ({ point, baseline, metrics: { [name]: paired } }) => {
-      if (!paired) return NO_VALUE;
-      const text = paired.text + (paired.pairs < Math.max(estimates[point].size, estimates[baseline].size) ? ` (${counted(paired.pairs, "pair")})` : "");
-      return signOf(paired) ? text : h("span", { class: "quiet" }, text);
-    };
-    const isZero = ({ metrics: { [name]: paired } }) => paired?.value === 0 && !paired.low && !paired.high;
-    const inCsv = (words, key) => ({ name: `${title}, ${words}`, value: (row) => row.metrics[name]?.[key], onlyInCsv: true });
-    return [{ name: title, value: (row) => row.metrics[name]?.value, show, onlyInCsv: rows.every(isZero) },
-      inCsv("low", "low"), inCsv("high", "high"), inCsv("number of pairs", "pairs")];
-  };
-
-  const changeColumns = ({ name, label }) => {
-    const title = `${label}, change [%]`;
-    const changeOf = (row) => row.metrics[name]?.change;
-    const show = (row) => (signOf(changeOf(row) ?? {}) ? changeOf(row).text : h("span", { class: "quiet" }, changeOf(row)?.text ?? NO_VALUE));
-    const inCsv = (key) => ({ name: `${title}, ${key}`, value: (row) => changeOf(row)?.[key], onlyInCsv: true });
-    return [{ name: title, value: (row) => changeOf(row)?.value, show }, inCsv("low"), inCsv("high")];
-  };
-
-  const withChange = (metric) => {
-    const own = column(metric);
-    return own[0].onlyInCsv ? own : [...own, ...changeColumns(metric)];
-  };
-
-  const columns = [...sweep.totals, ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name]))].map(withChange);
+  const metrics = [...sweep.totals, ...sweep.metrics.filter((metric) => !metric.entry_of), ...sweep.unmeasured];
+  const byMetric = metrics.map((metric) => rows.map((row) => pairedState(sweep, metric, row)));
+  const columns = byMetric.map((states) => differenceColumns(sweep, states));
   const equal = columns.filter(([{ onlyInCsv }]) => onlyInCsv).map(([{ name }]) => name);
-  const baseline = { name: "baseline", value: (row) => pointName(varyingAmong(sweep, [row.point, row.baseline]), row.baseline), onlyInCsv: true };
+  const baselineName = ({ point, baseline }) => pointName(varyingAmong(sweep, [point, baseline]), baseline);
+  const shown = byMetric.flatMap((states) => [...states.map(({ difference }) => difference), ...(hasChanges(states) ? states.map(({ change }) => change) : [])]);
   return section("Differences between designs",
-    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval. It is grey if that includes 0.",
-      rows.some((row) => columns.some(([{ value }]) => value(row) === undefined)) && ` A ${NO_VALUE} means that no seed has a value in both designs, or that these seeds have too few units for a percentile.`,
+    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval and the marks of both designs. It is grey if the interval includes 0.",
       equal.length > 0 && ` The designs are equal in: ${equal.join(", ")}.`),
-    table([...sweep.parameterColumns((row) => row.point), baseline, ...columns.flat()], rows, "differences"));
+    table([...sweep.parameterColumns((row) => rows[row].point), { name: "baseline", value: (row) => baselineName(rows[row]), onlyInCsv: true }, ...columns.flat()],
+      [...rows.keys()], "differences"),
+    legendOfMarks(sweep, shown));
 }

@@ -1,4 +1,5 @@
 // A table that can be sorted, filtered and saved as CSV.
+import { cut } from "./cut.js";
 import { csv, folded, h, save } from "./dom.js";
 import { printedTables } from "./printed_table.js";
 import { printedAs } from "./printing.js";
@@ -7,6 +8,10 @@ import { count, counted } from "./units.js";
 const ROWS_MAX = 300;
 const SEEN_AT_ONCE = 12; // fewer rows need no filter
 const UNFOLDED_ROWS_MAX = 20;
+
+/** The rows of a table's CSV file, with its header. */
+export const csvRows = (columns, rows) =>
+  [columns.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...rows.map((row) => columns.map((column) => column.value(row)))];
 
 /**
  * `columns` are { name, value(row), unit?, order(row)?, show(row)?, onlyInCsv?, isKey?, isControl? }. `value` goes into the CSV file, in `unit`.
@@ -22,7 +27,7 @@ export function table(all, rows, name) {
   const keyOf = (column, row) => (column.order ?? column.value)(row);
   // A title is aligned like the cells below it.
   const alignments = new Map(columns.map((column) => {
-    const keys = rows.slice(0, ROWS_MAX).map((row) => keyOf(column, row)).filter((key) => key != null);
+    const keys = rows.map((row) => keyOf(column, row)).filter((key) => key != null);
     return [column, keys.length && keys.every((key) => typeof key === "number") ? "number" : null];
   }));
 
@@ -47,15 +52,15 @@ export function table(all, rows, name) {
     });
   };
 
+  const visible = () => cut(chosen(), ROWS_MAX, `rows${wanted && ` that contain “${wanted}”`}`, "The CSV file has all.");
   const draw = () => {
-    const found = chosen();
-    body.replaceChildren(...found.slice(0, ROWS_MAX).map((row) => h("tr", {}, columns.map((column) => cellOf(column, row)))));
-    const matching = wanted ? `${count(found.length)} of ${count(rows.length)} rows contain “${wanted}”` : `${count(found.length)} rows`;
-    status.textContent = found.length <= ROWS_MAX ? matching : `first ${ROWS_MAX} of ${count(found.length)} rows${wanted && ` that contain “${wanted}”`}; the CSV file has all`;
+    const { shown, notice } = visible();
+    body.replaceChildren(...shown.map((row) => h("tr", {}, columns.map((column) => cellOf(column, row)))));
+    status.textContent = notice || (wanted ? `${count(shown.length)} of ${count(rows.length)} rows contain “${wanted}”` : `${count(shown.length)} rows`);
   };
 
   const onPaper = () => {
-    const shown = chosen().slice(0, ROWS_MAX);
+    const { shown } = visible();
     return printedTables(readable.map((column) => ({ ...column, alignment: alignments.get(column), cells: shown.map((row) => cellOf(column, row)) })));
   };
 
@@ -73,7 +78,6 @@ export function table(all, rows, name) {
   });
 
   draw();
-  const asCsv = () => csv([all.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...chosen().map((row) => all.map((column) => column.value(row)))]);
   return h("div", {},
     h("div", { class: "tools" },
       rows.length > SEEN_AT_ONCE && h("label", {}, "filter ", h("input", {
@@ -83,13 +87,13 @@ export function table(all, rows, name) {
           draw();
         },
       })),
-      h("button", { type: "button", onclick: () => save(`${name}.csv`, "text/csv", asCsv()) }, "CSV"),
+      h("button", { type: "button", onclick: () => save(`${name}.csv`, "text/csv", csv(csvRows(all, chosen()))) }, "CSV"),
       rows.length > SEEN_AT_ONCE && status),
     printedAs(h("div", { class: "table", tabindex: 0, role: "region", "aria-label": name }, h("table", {}, h("thead", {}, h("tr", {}, head)), body)), onPaper));
 }
 
-/** A table of details. If it is long, it is folded behind a line that counts its rows, each of which is a `noun`. */
-export function foldedTable(columns, rows, name, noun) {
+/** A table of details. If it is long, it is folded behind a line that counts its rows, each of which is a `noun`, or behind the `summary`. */
+export function foldedTable(columns, rows, name, noun, summary = `Show the ${counted(rows.length, noun)}`) {
   const whole = table(columns, rows, name);
-  return rows.length > UNFOLDED_ROWS_MAX ? folded(`Show the ${counted(rows.length, noun)}`, whole) : whole;
+  return rows.length > UNFOLDED_ROWS_MAX ? folded(summary, whole) : whole;
 }

@@ -92,6 +92,23 @@ export const quantity = (text) => parseQuantity(text)?.value ?? null;
 
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
 
+/**
+ * The size and the direction of changes that have one sign, as in `20% to 31% lower`. Each is [change in per cent, baseline]. From a
+ * factor of 2 on, it is `540 times lower`, because the per cents of large decreases all look alike.
+ */
+export function changeText(...changes) {
+  const sizeOf = ([percent, baseline]) => {
+    const ratio = 1 + percent / 100;
+    const factor = Math.max(ratio, 1 / ratio);
+    return baseline > 0 && ratio > 0 && factor >= 2 ? `${rounded(factor, 2)} times` : `${rounded(Math.abs(percent), 2)}%`;
+  };
+  const sizes = changes.sort(([a], [b]) => Math.abs(a) - Math.abs(b)).map(sizeOf);
+  return `${rangeText(sizes)} ${changes[0][0] < 0 ? "lower" : "higher"}`;
+}
+
+/** The first and the last of some texts, as in `2 ms to 5 ms`, or only one if they are equal. */
+export const rangeText = (texts) => (texts[0] === texts[texts.length - 1] ? texts[0] : `${texts[0]} to ${texts[texts.length - 1]}`);
+
 const decimalsFor = (value, digits) => (value === 0 ? 0 : Math.min(Math.max(digits - 1 - Math.floor(Math.log10(Math.abs(value))), 0), 12));
 
 /** Rounds an exact tie to an even digit, as C++ does. toFixed() would round it away from zero. */

@@ -1,8 +1,6 @@
-// The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, low, high, size } for every point.
+// The parameters and metrics of a sweep as axes. Each has an estimate of estimates.js for every point.
 import { inSuitableUnit, parseQuantity, timeUnit } from "../units.js";
-
-/** The caveats of a point that a figure can mark. */
-export const MARKS = ["saturated", "failed", "incomplete", "missing"];
+import { estimateOf } from "./estimates.js";
 
 export const UNSET = "not set";
 const LOGARITHMIC_RATIO_LEAST = 50; // of the largest value to the smallest
@@ -19,22 +17,15 @@ export function grouped(items, keyOf) {
 }
 
 /** An estimate without an interval. */
-export const exactly = (mean) => ({ size: 1, mean, half: null, low: mean, high: mean });
+export const exactly = (mean) => ({ size: 1, mean, half: null, low: mean, high: mean, marks: "" });
 
-/**
- * The axis with another `label`, or another `unit` and its `factor`. `stored` has [size, mean, half, low, high] in the base
- * unit, with the last two only if the interval is not symmetric. The intervals of percentages end at 0 and at 100.
- */
+/** The axis with another `label`, or another `unit` and its `factor`. `stored` is in the base unit. The intervals of percentages end at 0 and at 100. */
 export function shownAs(axis, changes) {
   const shown = { ...axis, ...changes };
-  const scaled = (value) => (value === null ? null : value / shown.factor);
-  const isShare = shown.unit === "%" && shown.stored.every(([, mean]) => mean >= 0 && scaled(mean) <= 100);
-  const estimate = ([size, mean, half, low = mean - half, high = mean + half]) => {
-    const ends = [scaled(low), scaled(high)];
-    const cut = isShare && (ends[0] < 0 || ends[1] > 100);
-    return {
-      size, mean: scaled(mean), half: cut ? null : scaled(half),
-      low: cut ? Math.max(ends[0], 0) : ends[0], high: cut ? Math.min(ends[1], 100) : ends[1] };
+  const isShare = shown.unit === "%" && shown.stored.every(([, mean]) => mean >= 0 && mean / shown.factor <= 100);
+  const estimate = (stored) => {
+    const whole = estimateOf(stored, shown.factor);
+    return isShare && (whole.low < 0 || whole.high > 100) ? { ...whole, half: null, low: Math.max(whole.low, 0), high: Math.min(whole.high, 100) } : whole;
   };
   return { ...shown, title: shown.unit ? `${shown.label} [${shown.unit}]` : shown.label, estimates: shown.stored.map(estimate) };
 }
@@ -55,11 +46,11 @@ function parameterAxis(parameter, texts) {
   return shownAs({
     ...parameter, isParameter: true, named: parameter.names.length > 0, numeric, varies: values.length > 1, texts, values, ranks, factor,
     unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),
-    stored: ranks.map((rank) => [1, numeric ? quantities[rank].value : rank, null]),
+    stored: ranks.map((rank) => [1, numeric ? quantities[rank].value : rank, null, ""]),
   });
 }
 
-function metricAxis(metric) {
+export function metricAxis(metric) {
   const means = metric.estimates.map(([, mean]) => mean).filter((mean) => mean !== null);
   return shownAs({ ...metric, numeric: true, varies: means.some((mean) => mean !== means[0]), stored: metric.estimates });
 }
@@ -68,8 +59,8 @@ function metricAxis(metric) {
 function seriesOf(metrics) {
   const indexOf = ({ name }) => Number(name.slice(name.lastIndexOf("[") + 1, -1));
   const entries = metrics.map((metric) => ({ ...metric, index: indexOf(metric) })).sort((a, b) => a.index - b.index);
-  const { entry_of: name, label, unit, factor, shape, median, is_time: isTime, is_duration } = entries[entries.length >> 1];
-  return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, is_duration, entries };
+  const { entry_of: name, label, unit, factor, shape, median, is_time: isTime } = entries[entries.length >> 1];
+  return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, entries };
 }
 
 /** The metric that stands for all parts of a latency. Its `parts` are metrics, each with the key of its `part`. */
@@ -80,20 +71,22 @@ function partsOf(parts) {
   return { name, label, parts, ...(stored === "ns" ? { unit, factor } : { unit: stored, factor: 1 }) };
 }
 
-/** Whether some runs of a point are not done, or lack the value of an estimate. The console marks such a mean with M. */
-export const lacksValues = ({ planned, with_results: withResults }, { size }) => Boolean(planned) || size < withResults;
+/** Whether a metric has the values of the total of some parts, each of which is rounded. */
+const equalsTotal = (metric, total) => metric.stored_unit === total.stored_unit && !metric.part_of &&
+  total.estimates.every(([size, mean], point) => metric.estimates[point][0] === size && Math.abs(metric.estimates[point][1] - mean) <= 1e-4 * mean);
 
 /** Builds the axes from the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
-export const axesOf = ({ points, parameters, metrics, totals, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
+export const axesOf = ({ points, parameters, metrics, totals, correlations, meanings, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
   points,
   hasNamedMetrics,
   hasDefaultMetrics,
   correlations,
+  meanings,
   all: points.map((_, point) => point).filter((point) => !points[point].skipped),
   parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),
   metrics: metrics.filter((metric) => !metric.entry_of || metric.shape === "list").map(metricAxis)
     .filter((metric) => !metric.part_of || metric.estimates.some(({ mean }) => mean > 0)),
-  totals: totals.map(metricAxis),
+  totals: totals.filter((total) => !metrics.some((metric) => equalsTotal(metric, total))).map(metricAxis),
   stacks: grouped(metrics.filter((metric) => metric.part_of), (metric) => metric.part_of).map(partsOf),
   series: grouped(metrics.filter((metric) => metric.entry_of), (metric) => metric.entry_of).map(seriesOf),
 });

@@ -46,12 +46,12 @@ function segmentsOf({ parts }, top, across, unit, colours) {
 }
 
 /**
- * Draws `bars`, which are { label, parts, remark? }, on one axis. `parts` has a value in `unit` for each key of PARTS, or no key.
- * `remark` follows the total. `notes` are lines below the legend. Returns the `elements` and their `height`.
+ * Draws `bars`, which are { label, parts, marks? }, on one axis. `parts` has a value in `unit` for each key of PARTS, or no key.
+ * `marks` follow the total. `notes` are lines below the legend. Returns the `elements` and their `height`.
  */
 export function stackedBars({ bars, label, unit, notes = [] }, width, colours) {
   const labels = bars.map((bar) => wrapped(bar.label, LABELS_SHARE_MAX * width));
-  const totals = bars.map(({ parts, remark }) => `${totalText(parts, unit)}${remark ? ` ${remark}` : ""}`);
+  const totals = bars.map(({ parts, marks }) => `${totalText(parts, unit)}${marks ? ` ${marks}` : ""}`);
   const left = Math.ceil(largest(labels.map((rows) => largest(rows.map(widthOf))))) + 14;
   const right = width - Math.ceil(largest(totals.map(widthOf))) - 10;
   const longest = largest(bars.map(({ parts }) => totalOf(parts))) || 1;
@@ -76,7 +76,7 @@ export function stackedBars({ bars, label, unit, notes = [] }, width, colours) {
   const square = (fill) => (at) => node("path", { d: `M${at}m-5-5h10v10h-10z`, fill });
   const used = PARTS.filter(({ key }) => bars.some(({ parts }) => parts[key] > VISIBLE_SHARE_LEAST * longest));
   const legend = legendRows(used.map(({ name, colour }) => [name, 10, square(colours.palette[colour])]), bottom + 36, width);
-  const lines = notes.flatMap((note) => wrapped(note, width - 12));
+  const lines = notes.flatMap((note) => wrapped(note.replace(/`/g, ""), width - 12));
   return {
     elements: [axis, rows, title, legend.element, textRows(width / 2, legend.bottom + ROW, lines)],
     height: legend.bottom + ROW * lines.length + 4,

@@ -1,4 +1,5 @@
 // Turns the points of a sweep into the lines of a plot, and chooses what to plot by default.
+import { quantity } from "../units.js";
 import { exactly, grouped } from "./axes.js";
 
 export const DESIGN_PATHS = ["design", "sweep", "scenario"];
@@ -11,6 +12,15 @@ export const valueName = (axis, point) =>
 
 /** The values of these parameters at a point, such as `Raft, replica count 5`. */
 export const pointName = (axes, point) => axes.map((axis) => valueName(axis, point)).join(", ");
+
+/** The columns of table.js for the parameters of `pointOf(row)`. They sort by value, and the CSV file has the text with its unit. */
+export const parameterColumns = ({ parameters }, pointOf) => parameters.map(({ label, path, texts }) => ({
+  name: label,
+  path,
+  isKey: true,
+  value: (row) => texts[pointOf(row)],
+  order: (row) => quantity(texts[pointOf(row)]) ?? texts[pointOf(row)],
+}));
 
 /** The parameters whose values differ among these points. */
 export const varyingAmong = (sweep, points) => sweep.parameters.filter((axis) => points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));

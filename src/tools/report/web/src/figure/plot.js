@@ -1,6 +1,7 @@
 // Draws means with confidence bars as SVG, for the page and for a paper. The points of a line can be in any order
 // along the x axis, because throughput falls again beyond saturation.
 import { grouped } from "./axes.js";
+import { hasMark } from "./estimates.js";
 import { cellsOf, colourBarOf } from "./heat_map.js";
 import { stackedBars } from "./latency_parts.js";
 import { node } from "./markup.js";
@@ -23,11 +24,15 @@ const DASHES = ["none", "6 2.5", "1.5 2", "7 2 1.5 2", "3.5 3.5", "11 2.5", "6 2
 const SIGNS = [
   ["saturated", "saturated", "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z"],
   ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"],
-  ["missing", "missing values", "m-3.5 3.5v-7l3.5 5l3.5-5v7", "m10-9"]];
+  ["missing", "missing values", "m-3.5 3.5v-7l3.5 5l3.5-5v7", "m10-9"],
+  ["not_counted", "work not counted", "m-3 3.5v-7l6 7v-7", "m-10-9"]];
 const HOLLOW = ["incomplete", "hollow: incomplete", MARKERS[0]];
 /** The letters that stand in the place of a point without a value, and their texts in the legend. */
-const GAP_SIGNS = { failed: ["F", "no value, failed runs"], missing: ["M", "no value"] };
-const gapSign = ({ failed }) => GAP_SIGNS[failed ? "failed" : "missing"];
+const GAP_SIGNS = [["F", "no value, failed runs"], ["T", "no value, too few units"]];
+function gapSigns(gap) {
+  const signs = GAP_SIGNS.filter(([letter]) => hasMark(gap, letter));
+  return signs.length > 0 ? signs : [["M", "no value"]];
+}
 const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
 /** A reference stays visible on top of a result that equals it, so its signs are large and open. */
 const REFERENCE_DASHES = ["4 4", "8 5", "1.6 3.5", "8 3 1.6 3"];
@@ -155,7 +160,7 @@ function piecesOf({ points, gaps }) {
 function gapsOf({ lines }, { across, up, bottom, shiftOf }, colours) {
   const all = lines.flatMap((line, i) => line.gaps.map((gap) => ({ ...gap, line, at: across.at(gap.x.mean) + shiftOf(i) })));
   return grouped(all, ({ at, y }) => (y ? `${at} ${y.mean}` : at)).flatMap((together) => together.map((gap, level) =>
-    text(gap.at, gap.y ? up.at(gap.y.mean) + 4 : bottom - 4 - 11 * level, gapSign(gap)[0],
+    text(gap.at, gap.y ? up.at(gap.y.mean) + 4 : bottom - 4 - 11 * level, gapSigns(gap).map(([letter]) => letter).join(""),
       { class: "gap", "text-anchor": "middle", "font-weight": "bold", fill: gap.y ? colours.ink : styleOf(gap.line, colours).stroke })));
 }
 
@@ -218,7 +223,7 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
       ? [["target", 34, (at) => node("path", { d: `M${at}m-17 0h34`, stroke: colours.ink, ...TARGET_PEN })]] : []),
     ...[...SIGNS, HOLLOW]
       .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
-    ...grouped(panels.flatMap((panel) => panel.lines).flatMap((line) => line.gaps).map(gapSign), String).map(([[letter, name]]) =>
+    ...grouped(panels.flatMap((panel) => panel.lines).flatMap((line) => line.gaps).flatMap(gapSigns), String).map(([[letter, name]]) =>
       [name, 14, (at) => node("text", { transform: `translate(${at})`, y: 4, "text-anchor": "middle", "font-weight": "bold" }, letter)]),
   ];
   return legendRows(entries, top, width);
@@ -233,7 +238,7 @@ function layoutOf({ xs, ys, panels }, width, height) {
 
   const verticals = ys.map((y) => {
     const ofCurves = panels.filter((panel) => panel.y === y).flatMap((panel) => panel.references).flatMap(({ extent }) => extent);
-    const up = scaleOf(y, pointsOf(y).map((point) => point.y).filter(Boolean).concat(ofCurves), bottom, top);
+    const up = scaleOf(y, pointsOf(y).map((point) => point.y).filter((value) => value && (!y.log || value.mean > 0)).concat(ofCurves), bottom, top);
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });
@@ -322,7 +327,7 @@ export function plot(view, colours, size = {}) {
   const bar = view.colour && colourBarOf(view, below, width, colours);
   const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
 
-  const notes = (view.notes ?? []).flatMap((note) => wrapped(note, width - 12));
+  const notes = (view.notes ?? []).flatMap((note) => wrapped(note.replace(/`/g, ""), width - 12));
   const tree = sheetOf(view, width, legend.bottom + ROW * notes.length + 4, colours, [
     panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
       panelOf(view, panel, layout, colours))),
@@ -333,4 +338,4 @@ export function plot(view, colours, size = {}) {
 }
 
 /** The tree of a view of view.js as a file. It has no caption below it, so it gets the omissions as notes. */
-export const savedPlot = (view) => plot({ ...view, notes: [...(view.notes ?? []), ...view.omissions.map((note) => note.replace(/`/g, ""))] }, PRINT_COLOURS).tree;
+export const savedPlot = (view) => plot({ ...view, notes: [...(view.notes ?? []), ...view.omissions] }, PRINT_COLOURS).tree;

@@ -1,16 +1,21 @@
-// What a figure shows: its panels for plot.js, and the sentences about its values and omissions.
-import { count, counted, estimateText } from "../units.js";
-import { MARKS, exactly, grouped, lacksValues, shownAs, suitsLogarithm } from "./axes.js";
+// What a figure shows: its table of values, which is its CSV file; the panels for plot.js, which are computed from that table;
+// and the sentences about its values and omissions.
+import { cut } from "../cut.js";
+import { count, counted } from "../units.js";
+import { exactly, grouped, shownAs, suitsLogarithm } from "./axes.js";
 import { curveChoices, curveOmissions, faultsOf } from "./curves.js";
+import { estimateColumns, hasMark, lettersOf, markKey, markLegend, markedText, unmarkedNote, withMarks } from "./estimates.js";
 import { cellAxis } from "./heat_map.js";
-import { firstPlot, linesOf, unordered, valueName } from "./lines.js";
+import { firstPlot, linesOf, parameterColumns, unordered, valueName } from "./lines.js";
 import { barView } from "./point_bars.js";
-import { referenceLines } from "./references.js";
+import { referenceColumns, referenceLines } from "./references.js";
 
-export const LINES_MAX = 28;
+const LINES_MAX = 28;
 const DEFAULT_METRICS_MAX = 6;
 const OUTSIDE = "outside an axis";
 const PANEL_VALUES_MAX = 16;
+
+export const drawableLines = (lines) => cut(lines, LINES_MAX, "lines", "The CSV file has all.");
 
 /** The metrics that a default figure draws as lines. Series get curves, and the parts of a latency get bars. */
 export const numbersOf = (sweep) => sweep.metrics.filter((metric) => !metric.entry_of && !metric.part_of);
@@ -19,7 +24,7 @@ export const numbersOf = (sweep) => sweep.metrics.filter((metric) => !metric.ent
 function defaultMetrics(sweep, numbers, x, first) {
   if (!sweep.hasNamedMetrics || (first && sweep.hasDefaultMetrics)) return [];
   const others = (numbers.length ? numbers : sweep.metrics).filter((metric) => metric !== first && (x.isParameter || metric.name !== x.name));
-  return sweep.hasDefaultMetrics ? others.slice(0, DEFAULT_METRICS_MAX) : first ? [first, ...others] : others;
+  return sweep.hasDefaultMetrics ? cut(others, DEFAULT_METRICS_MAX).shown : first ? [first, ...others] : others;
 }
 
 /** The number of metrics that are on none of the axes. A series counts as one, and so do the parts of a latency. */
@@ -68,9 +73,10 @@ export function choicesOf(sweep, figure) {
   const sampled = figure.x || figure.along ? [] : free.filter((axis) => axis.sampled);
   const x = figure.x ? declared(figure.x) : sampled[0] ?? (figure.y ? first.along : first.x);
 
-  // A reference makes even a constant metric worth a panel.
-  const isConstant = (metric) => !metric.varies && !metric.references.length && metric.estimates.every(({ mean }) => mean !== null);
-  const constant = figure.omitsConstants && !numbers.every(isConstant) ? numbers.filter(isConstant) : [];
+  // A default metric needs no panel if nothing about it varies. A reference makes even such a metric worth one.
+  const isConstant = ({ varies, references, estimates }) =>
+    !varies && !references.length && estimates.every(({ mean, marks }) => mean !== null && marks === estimates[0].marks);
+  const constant = sweep.hasDefaultMetrics && !figure.y && !numbers.every(isConstant) ? numbers.filter(isConstant) : [];
   const changing = numbers.filter((metric) => !constant.includes(metric));
   const defaults = defaultMetrics(sweep, changing, x, !figure.x && !x.isParameter && first.y);
   const ys = figure.y?.map(declared) ?? (defaults.length ? defaults : [first.y]);
@@ -80,25 +86,45 @@ export function choicesOf(sweep, figure) {
   };
 }
 
-/** Values can be missing for any metric among the `axes`, which may have gaps. The other marks belong to the whole point. */
-function hasMark(sweep, point, mark, axes) {
-  if (mark !== "missing") return sweep.points[point][mark];
-  return axes.some((axis) => axis && !axis.isParameter && lacksValues(sweep.points[point], axis.estimates[point]));
-}
+const metricsAmong = (axes) => axes.filter((axis) => axis && !axis.isParameter);
 
-function plottedPoint(sweep, point, x, y, { colour, marks = MARKS }) {
+/** A point has a property for each of its marks, such as `saturated`. `shown` are its estimates, with only those marks. */
+function plottedPoint(sweep, point, x, y, { colour, marks: keys }) {
+  const metrics = metricsAmong([x, y, colour]);
   const describe = () => [
     sweep.parameters.map((axis) => `${axis.name} ${axis.texts[point]}`).join(", "),
-    ...[x, y, colour].filter((axis) => axis && !axis.isParameter).map(({ title, estimates }) =>
-      `${title}: ${estimateText(estimates[point])}, from ${counted(estimates[point].size, "value")}`),
+    ...metrics.map(({ title, estimates }) => `${title}: ${markedText(estimates[point])}, from ${counted(estimates[point].size, "value")}`),
   ].join("\n");
-  const plotted = { x: x.estimates[point], y: y.estimates[point], value: colour?.estimates[point], describe };
-  for (const mark of marks) plotted[mark] = hasMark(sweep, point, mark, [x, y, colour]);
-  if (![x, y, colour].some((axis) => axis?.is_duration)) plotted.incomplete = 0;
+  const shown = metrics.map(({ estimates }) => withMarks(sweep, estimates[point], keys));
+  const plotted = { x: x.estimates[point], y: y.estimates[point], value: colour?.estimates[point], describe, shown };
+  for (const letter of lettersOf(sweep, shown)) plotted[markKey(sweep, letter)] = true;
   return plotted;
 }
 
-const constantText = ({ label, unit, estimates }) => `${label} (${estimateText(exactly(estimates[0].mean))}${unit ? ` ${unit}` : ""})`.replace(" %)", "%)");
+const constantText = ({ label, unit, estimates: [{ mean, marks }] }) => `${label} (${markedText({ ...exactly(mean), marks }, unit)})`;
+
+/** A row for each point, line by line, also of the lines that are not drawn. */
+function pointTable(sweep, lines, metrics) {
+  const columns = metrics.flatMap(({ title, estimates }) => estimateColumns(title, (point) => estimates[point]));
+  return { rows: lines.flatMap((line) => line.points), columns: [...parameterColumns(sweep, (point) => point), ...columns, ...referenceColumns(metrics)] };
+}
+
+/** A row for each step or bucket of each curve, also of those that are not drawn. */
+const curveTable = (curves, { x, panels }) => ({
+  rows: curves.flatMap((curve) => curve.steps.map((step) => ({ curve, step }))),
+  columns: [
+    { name: "panel", value: ({ curve }) => panels && valueName(panels, curve.point) },
+    { name: "line", value: ({ curve }) => curve.line.name },
+    { name: x.title, value: ({ step }) => step.place },
+    { name: "quantity", value: ({ curve }) => curve.y.title },
+    ...estimateColumns("value", ({ step }) => step.value)],
+});
+
+/** The curve of each point for each of the `ys`. */
+const curvesOf = (lines, { x, ys, stepsOf, cornersOf }) => ys.flatMap((y) => lines.flatMap((line) => line.points.map((point) => {
+  const steps = stepsOf(x, y, point);
+  return { y, line, point, steps, corners: cornersOf(steps, x, y).filter((corner) => !x.log || corner.x.mean > 0) };
+})));
 
 function meansSentence(drawn, { kind, x, ys, colour }) {
   const sizes = drawn.flatMap((point) => (point.value ? [point.value.size] : x.isParameter || kind ? [point.y.size] : [point.x.size, point.y.size]));
@@ -121,23 +147,29 @@ function correlationTitle(sweep, { points, panels }, x, y) {
 
 /**
  * A panel for each of the metrics `ys`, each value of the parameter `panels`, and each of `x` and `furtherXs`. The axes have
- * `log`, and may have `min`, `max` and `target`. `hidden` lists the numbers of lines. With `curveOf`, see curves.js, a line
+ * `log`, and may have `min`, `max` and `target`. `hidden` lists the numbers of lines. With `stepsOf`, see curves.js, a line
  * is the curve of one point; with `colour`, it holds the cells of a heat map. With `stack`, see point_bars.js.
  */
 export function viewOf(sweep, choices) {
   if (choices.stack) return barView(sweep, choices);
-  const { points, x, furtherXs = [], ys, along, panels, hidden = [], constant = [], omittedMetrics, colour, curveOf, marks = MARKS } = choices;
+  const { points, x, furtherXs = [], ys, along, panels, hidden = [], constant = [], omittedMetrics, colour } = choices;
+  const isCurves = Boolean(choices.stepsOf);
   const kind = choices.kind ?? (along.sampled ? "scatter" : "lines");
   const { lines, tied } = linesOf(sweep, choices);
-  const chosen = lines.filter(({ number }) => number < LINES_MAX && !hidden.includes(number));
+  const curves = isCurves ? curvesOf(lines, choices) : [];
+  const metrics = grouped(metricsAmong(colour ? [colour] : [x, ...ys]), ({ title }) => title).map(([metric]) => metric);
+  const table = isCurves ? curveTable(curves, choices) : pointTable(sweep, lines, metrics);
+
+  const drawable = drawableLines(lines);
+  const chosen = drawable.shown.filter(({ number }) => !hidden.includes(number));
   const panelOf = (point) => panels?.ranks[point];
-  const parts = grouped(points, panelOf);
+  const { shown: parts, notice: partsNotice } = cut(grouped(points, panelOf), PANEL_VALUES_MAX, `values of ${panels?.label}`);
 
   const [omitted, remarks] = [[], []];
   const notes = { omit: (reason) => omitted.push(reason), remark: (sentence) => remarks.push(sentence) };
-  const omission = ({ estimates, log, min, max, absence }, point) => {
-    const { mean, size } = estimates[point];
-    if (mean === null) return absence && size > 0 ? `with ${absence}` : "without a value";
+  const omission = ({ estimates, log, min, max }, point) => {
+    const { mean } = estimates[point];
+    if (mean === null) return hasMark(estimates[point], "T") ? `with ${sweep.meanings.T}` : "without a value";
     return log && mean <= 0 ? "at or below zero on a logarithmic axis" : (mean < min || mean > max) && OUTSIDE;
   };
   const isDrawn = (point, across, y) => {
@@ -146,20 +178,20 @@ export function viewOf(sweep, choices) {
     return !reason || (reason === OUTSIDE && kind === "lines" && !omission(across, point)); // its line runs up to the frame
   };
 
-  const pointsIn = (own, across, y) => (curveOf
-    ? own.slice(0, 1).flatMap((point) => curveOf(across, y, point))
+  const pointsIn = (own, across, y) => (isCurves
+    ? curves.find((curve) => curve.y === y && curve.point === own[0])?.corners ?? []
     : own.filter((point) => isDrawn(point, across, y)).map((point) => plottedPoint(sweep, point, across, y, choices)));
   // A point without a value keeps its place if parameters give that, and its line has a gap there.
-  const gapsIn = (own, across, y) => own.filter((point) => !curveOf && across.isParameter && !omission(across, point) && (colour ?? y).estimates[point].mean === null)
-    .map((point) => ({ x: across.estimates[point], y: colour && y.estimates[point], failed: sweep.points[point].failed > 0 }));
+  const gapsIn = (own, across, y) => own.filter((point) => !isCurves && across.isParameter && !omission(across, point) && (colour ?? y).estimates[point].mean === null)
+    .map((point) => ({ x: across.estimates[point], y: colour && y.estimates[point], marks: (colour ?? y).estimates[point].marks }));
   const linesIn = (part) => chosen.map((line) => ({ ...line, points: line.points.filter((point) => panelOf(point) === panelOf(part[0])) }));
-  const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).flatMap((part) => [x, ...furtherXs].map((across) => ({
+  const plots = ys.flatMap((y) => parts.flatMap((part) => [x, ...furtherXs].map((across) => ({
     x: across,
     y,
     title: panels ? valueName(panels, part[0]) : (kind === "scatter" && correlationTitle(sweep, choices, across, y)) || undefined,
     faults: faultsOf(sweep, part, across),
     lines: linesIn(part).map((line) => ({ ...line, points: pointsIn(line.points, across, y), gaps: gapsIn(line.points, across, y) })),
-    references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), { x: across, y, along }, notes),
+    references: isCurves || colour ? [] : referenceLines(sweep, linesIn(part), { x: across, y, along }, notes),
   }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
 
@@ -167,14 +199,15 @@ export function viewOf(sweep, choices) {
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
       .map(({ name }) => `Not drawn: the reference ${name}, because ${(colour ?? x).label} is not on a y axis.`),
-    ...[x, ...ys, colour].filter((axis) => axis?.summary === "mean_of_percentiles").map(({ label }) => `${label} is the mean of each run's percentile where the runs have no histograms.`),
+    ...[x, ...ys, colour].filter((axis) => axis?.summary === "mean_of_percentiles").map(({ label }) => `${label} is the mean of each run's percentile, where its runs cannot be pooled.`),
     ...grouped(remarks, String).map(([sentence]) => sentence),
-    chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
-    parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
+    drawable.notice,
+    chosen.length < drawable.shown.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
+    partsNotice,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
     constant.length > 0 && `Not drawn, because they are equal at all points: ${constant.map(constantText).join(", ")}.`,
     points.some((point) => sweep.points[point].planned) && "Some runs of these points are not done yet.",
-    ...(curveOf ? curveOmissions(sweep, points, x, ys) : []),
+    ...curveOmissions(sweep, points, x, curves),
   ].filter(Boolean);
 
   const caption = [
@@ -183,17 +216,14 @@ export function viewOf(sweep, choices) {
       "An interval that ends in an arrow continues beyond the axis.",
     "Failed runs count if they have the metric.",
     x.isTime && "A run whose work has ended counts as 0 in later rates. If a run was cut off, the curve ends before its last step.",
-    drawn.some((point) => point.saturated) &&
-      "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
-    drawn.some((point) => point.missing) && "At a point with an M, some runs are not done, or lack the metric.",
-    ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => hasMark(sweep, point, mark, [x, ...ys, colour])))
-      .map((mark) => `Points with ${mark} ${mark === "missing" ? "values" : "runs"} are not marked.`),
+    ...markLegend(sweep, drawn.flatMap((point) => point.shown ?? [])),
+    !isCurves && unmarkedNote(sweep, metrics.flatMap(({ estimates }) => points.map((point) => estimates[point])), choices.marks),
     tied.length > 0 && `Along with ${along.name}, the points differ in ${tied.join(", ")}.`,
     ...omissions,
   ].filter(Boolean).join(" ");
 
   const inRow = furtherXs.length ? furtherXs.length + 1 : parts.length > 1 ? parts.length : plots.length;
   const columns = Math.min(choices.columns ?? (inRow === 4 ? 2 : Math.min(inRow, 3)), plots.length);
-  return { kind, isCurves: Boolean(curveOf), title: choices.title, x, xs: [x, ...furtherXs], ys, colour,
-    panels: plots, columns, lines, chosen, drawn, omissions, caption };
+  return { kind, isCurves, table, title: choices.title, x, xs: [x, ...furtherXs], ys, colour,
+    panels: plots, columns, chosen, drawn, omissions, caption };
 }
