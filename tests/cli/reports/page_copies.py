@@ -116,7 +116,8 @@ class Copies(Pages):
         self.browser.run("for (const fold of document.querySelectorAll('.fold')) fold.open = false")
         self.browser.print_to(self.folder / "page.pdf")
         done = subprocess.run(["pdftotext", "-raw", self.folder / "page.pdf", "-"], capture_output=True, text=True, check=True)
-        printed = squeezed(done.stdout)
+        self.printed = done.stdout
+        printed = squeezed(self.printed)
 
         wanted = [*sentences, *self.copies["figures"]]
         for table in self.copies["tables"].values():

@@ -89,12 +89,16 @@ class Timeline(Traced):
         events = self.open_run(CONSENSUS + """faults:
           - { link: bandwidth, agents: "replica[1]", limit: 100kbps }
           - { link: bandwidth, agents: client, limit: 100Mbps, from: 1s, until: 2s }
-          - { link: bandwidth, agents: "replica[leader]", limit: 100Mbps, from: 3s }""")
+          - { link: bandwidth, agents: "replica[leader]", limit: 100Mbps, from: 3s }
+          - { link: bandwidth, agents: "host:host-2", limit: 100Mbps, from: 3s }""")
         own = [event for event in events if event["event"] == "delivered" and 4 in (event["agent"], event["from"])
                and event["t"] > 1e9 and event["t"] - event["latency_ns"] < 2e9]
-        _, client, leader = self.timeline()
+        _, client, *chosen = self.timeline()
         self.assertIn(f" · {len(own)} messages delivered", client)
-        self.assertIn(" · the trace does not mark what it slows", leader)
+        for line, agent in zip(chosen, (0, 2)):
+            met = sum(event["event"] == "delivered" and (event["agent"] == agent) != (event["from"] == agent)
+                      and event["t"] > 3e9 for event in events)
+            self.assertRegex(line, rf" · {met} messages delivered .* · at replica\[{agent}\]$")
 
     def test_a_behaviour_says_what_it_did_and_where(self):
         self.open_run(CONSENSUS.replace("count: 4", "count: 7") + """faults:
@@ -157,11 +161,17 @@ class Panel(Traced):
             return [float(number) * {"ms": 1, "s": 1000}[unit] for number, unit in re.findall(r"([\d.]+) (m?s)\b", self.status())]
 
         before = period()
-        self.browser.run(f"{CANVAS}.focus(); {CANVAS}.dispatchEvent(new WheelEvent('wheel', {{ deltaX: 100 }}))")
+        self.browser.run(f"{CANVAS}.blur(); {CANVAS}.dispatchEvent(new WheelEvent('wheel', {{ deltaX: 5000 }}))")
         after = period()
         self.assertGreater(after[0], before[0])
         self.assertAlmostEqual(before[1] - before[0], after[1] - after[0], delta=0.01)
+        self.browser.run(f"{CANVAS}.focus()")
+        self.browser.press("n")
+        self.assertEqual(after, period())
 
+        self.assertIn("nope", self.browser.run("""{
+            const agents = document.querySelector("[aria-labelledby=space-time-diagram] input");
+            agents.value = "replica[1], nope"; agents.dispatchEvent(new Event("change")); agents.validationMessage }"""))
         self.browser.run("""const agents = document.querySelector("[aria-labelledby=space-time-diagram] input");
             agents.value = "replica[0]"; agents.dispatchEvent(new Event("change"));
             document.querySelector('[title="Show the whole run"]').click()""")
@@ -198,7 +208,7 @@ class TwoRuns(Copies):
         self.open(self.report(self.write("a.yaml", STALL), "a.yaml", "--set-b", "seed=8"))
         self.assertRegex(self.text("h1"), "^Both runs fail progress. A completes 20 of 50 requests, and B 20 of 50.")
         self.open(self.report(self.write("a.yaml", CONSENSUS), self.write("b.yaml", CRASH.replace("5s }", "6s }"))))
-        self.assertRegex(self.text("h1"), r"and B 60 of 60. The mean latency .* 50.01 ms in A and .* in B \(\d+ times as long\)")
+        self.assertRegex(self.text("h1"), r"and B 60 of 60. The mean latency .* 50.01 ms in A and .* in B \(\d+ times higher\)")
         self.assertEqual(["agents.client.workload.duration", "faults[0]"], [row["option"] for row in self.rows("options")])
 
     def test_a_difference_has_the_unit_of_its_values(self):
@@ -209,8 +219,8 @@ class TwoRuns(Copies):
 class Sweeps(Copies):
     def test_the_total_of_the_parts_is_compared(self):
         self.open_sweep(CRASHES + WAITS)
-        self.assertRegex(self.text(".result"), r"is \d+% (to \d+% )?lower at 2 of 4 points. The part that differs most is travel.")
-        self.assertIn("Some points have failed runs", self.text(".result"))
+        self.assertRegex(self.text(".result"), r"is \d+% (to \d+% )?lower at .*\d. The part that differs most is travel.")
+        self.assertIn("Some points are marked F (failed)", self.text(".result"))
         self.save_all()
         first = self.values("differences")[0]
         total, *parts = (float(value) / (1000 if "µs" in title else 1) for title, value in first.items() if title.endswith("s]"))
@@ -218,9 +228,11 @@ class Sweeps(Copies):
 
     def test_points_without_a_pair_stay(self):
         self.open_sweep(CRASHES + LATENCY)
-        self.assertIn("lower at 2 of 4 points. Only Raft has a value at crashed replicas 3. "
-                      "Neither Raft nor PBFT has a value at crashed replicas 4.", self.text(".result"))
-        self.assertEqual([False, False, True, True], [row["latency [ms]"] == "–" for row in self.rows("differences")])
+        self.assertIn("latency was not compared at crashed replicas 3: runs failed, and none has a value (PBFT). "
+                      "latency was not compared at crashed replicas 4: runs failed, and none has a value.",
+                      self.text(".result"))
+        self.assertEqual([False, False, True, True],
+                         [row["latency [ms]"].startswith("not compared F") for row in self.rows("differences")])
 
     def test_passing_runs_without_a_value_are_listed(self):
         self.write("a.yaml", RARE_VALUES)

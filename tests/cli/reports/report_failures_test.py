@@ -161,8 +161,8 @@ class Page(Pages):
         self.assertRegex("\n".join(names), r"★ replica\[\d+\]\n")
         self.assertEqual(sum(name.startswith("○") for name in names), shaded)
         self.assertGreater(shaded, 0)
-        self.browser.run("""const split = document.querySelector(".lanes select");
-            split.value = 0; split.dispatchEvent(new Event("change"))""")
+        self.browser.run("document.querySelector('.lanes button').click()")
+        self.assertTrue(self.browser.run("document.activeElement.matches('.lanes select')"))
         self.assertGreater(sum(name.startswith("○") for name in self.lanes()[0]), shaded + 5)
         self.assertIn("fails without any fault", self.text("[aria-label='cause test']"))
         self.assertIn("request 1 of client[0]", self.text(".stuck"))

@@ -66,6 +66,7 @@ class Runs(Copies):
         self.open(self.report(PROJECT / "scenarios/gallery/awards.yaml"))
         self.save_all()
         self.assert_printed(f"first 300 of {len(self.values('bids'))} rows")
+        self.assertNotRegex(self.printed, r"paymen\s")
 
     def test_a_map_of_moving_agents(self):
         self.open(self.report(self.write("a.yaml", ROVERS)))
@@ -112,7 +113,7 @@ class Sweeps(Copies):
         for difference in self.values("differences"):
             exported = summary["Raft", difference["crashed replicas"]]
             self.assertEqual("PBFT", difference["baseline"])
-            self.assertEqual(exported["pairs"] or "0", difference[f"{title}, number of pairs"] or "0")
+            self.assertEqual(exported["pairs"] or "0", difference[f"{title}, number of values"])
             for end in ("low", "high"):
                 self.assertAlmostEqual(float(exported.get(f"difference_{end}") or 0) / 1e6,
                                        float(difference[f"{title}, {end}"] or 0))
@@ -131,8 +132,8 @@ class Sweeps(Copies):
         self.save_all()
         [title] = [title for title in self.copies["figures"] if title.startswith("Parts")]
         self.assertEqual(3, self.words_in(title).count("no value F"))
-        self.assertEqual([("PBFT", "3", "5"), ("PBFT", "4", "5"), ("Raft", "4", "5")],
-                         [(row["design"], row["crashed replicas"], row["failed runs"]) for row in self.values(title)
+        self.assertEqual([("PBFT", "3", "F5"), ("PBFT", "4", "F5"), ("Raft", "4", "F5")],
+                         [(row["design"], row["crashed replicas"], row["marks"].split()[0]) for row in self.values(title)
                           if row["number of values"] == "0"])
 
     def test_a_wide_table_is_printed_in_parts(self):

@@ -1,7 +1,8 @@
 // How an auctioneer's estimates of its bidders' reliability change during a run.
 import { curve } from "./curve.js";
+import { cut } from "./cut.js";
 import { inSeconds, seconds, timeAxis } from "./plots.js";
-import { count, counted } from "./units.js";
+import { counted } from "./units.js";
 
 const LINES_MAX = 7;
 
@@ -19,14 +20,14 @@ export function assessments(title, trace, faults) {
     bidders.set(name, { bidder, name, task, estimates: estimates.set(trace.time[row], reliability / 1e6), last: reliability });
   });
 
-  const shown = [...bidders.values()].sort((a, b) => a.last - b.last).slice(0, LINES_MAX).sort((a, b) => a.bidder - b.bidder);
+  const all = [...bidders.values()].sort((a, b) => a.last - b.last);
+  const { shown, notice } = cut(all, LINES_MAX, all[0]?.task == null ? "bidders" : "records", "They have the lowest last estimates.");
+  shown.sort((a, b) => a.bidder - b.bidder);
   const times = [...new Set(shown.flatMap(({ estimates }) => [...estimates.keys()]))].sort((a, b) => a - b);
   if (times.length < 2) return null;
 
   // An estimate holds until the next one, so the times of other bidders are no gaps.
   const lines = shown.map(({ name, estimates }) => ({ name, values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
-  const notes = [bidders.size > LINES_MAX &&
-    `The plot shows the ${LINES_MAX} of ${count(bidders.size)} ${shown[0].task == null ? "bidders" : "records"} with the lowest last estimates.`,
-  auctioneers.size > 1 && `The plot leaves out the estimates of ${counted(auctioneers.size - 1, "other auctioneer")}.`];
+  const notes = [notice, auctioneers.size > 1 && `The plot leaves out the estimates of ${counted(auctioneers.size - 1, "other auctioneer")}.`];
   return curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: inSeconds(faults), notes });
 }

@@ -1,4 +1,5 @@
 // The fields of the selected event, with links to its cause and its effects.
+import { cut } from "./cut.js";
 import { h } from "./dom.js";
 import { count, counted, moment } from "./units.js";
 
@@ -32,11 +33,17 @@ export class EventPanel {
   effectItems(row) {
     const effects = this.trace.effects(row);
     const all = this.trace.effect_count?.[row] ?? effects.length;
+    const { shown, rest } = cut(effects, EFFECTS_LISTED_MAX);
+    const unfold = ({ target }) => {
+      const items = rest.map((effect) => this.link(effect));
+      target.parentElement.replaceWith(...items);
+      items[0].firstChild.focus();
+    };
     return [
       all === 0 && h("li", {}, "none"),
       all > effects.length && h("li", {}, `${counted(all, "effect")}, of which this page has ${count(effects.length)}`),
-      effects.slice(0, EFFECTS_LISTED_MAX).map((effect) => this.link(effect)),
-      effects.length > EFFECTS_LISTED_MAX && h("li", {}, `and ${count(effects.length - EFFECTS_LISTED_MAX)} more`),
+      shown.map((effect) => this.link(effect)),
+      rest.length > 0 && h("li", {}, h("button", { type: "button", onclick: unfold }, `and ${count(rest.length)} more`)),
     ];
   }
 

@@ -5,7 +5,7 @@ import { curve } from "./curve.js";
 import { dagFigures } from "./dag.js";
 import { h, section } from "./dom.js";
 import { exactText } from "./exact_json.js";
-import { cutOff, EXECUTION_RECORDS, executionBars } from "./executions.js";
+import { cutOff, EXECUTION_RECORDS, executionBars, jobName } from "./executions.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { membership } from "./membership.js";
@@ -82,6 +82,7 @@ function holdings(trace, faults, tasks = []) {
 function holdingsChart(trace, faults, tasks) {
   const names = new Map(tasks.filter((task) => task.name !== "task").map((task) => [`${task.auctioneer} ${task.task}`, task.name]));
   const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
+  const hasSeveralAuctioneers = new Set(tasks.map((task) => task.auctioneer)).size > 1;
 
   const held = new Map();
   const bars = [];
@@ -93,7 +94,9 @@ function holdingsChart(trace, faults, tasks) {
     held.delete(key);
     if (said.executed === undefined) {
       if (bar) cutOff(trace, bar, trace.time[row], "awarded again");
-      bars.push({ row, agent: trace.agent[row], from: trace.time[row], name: nameOf(said.auctioneer, said.task) });
+      const shortName = nameOf(said.auctioneer, said.task);
+      const name = hasSeveralAuctioneers ? `${shortName} of ${trace.nameOf(said.auctioneer)}` : shortName;
+      bars.push({ row, agent: trace.agent[row], from: trace.time[row], name, shortName });
       held.set(key, bars[bars.length - 1]);
     } else if (bar) Object.assign(bar, { until: trace.time[row], label: `${bar.name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
   });
@@ -113,7 +116,7 @@ function auction(outcome, { trace, faults, lead }) {
   const tasks = outcome.auctions.flatMap((one) => one.tasks.map((task) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...task })));
   const bids = outcome.auctions.flatMap((one) => (one.bids || []).map((bid) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...bid })));
   // Each auctioneer numbers its own auctions and tasks.
-  const auctioneer = new Set(tasks.map((task) => task.auctioneer)).size > 1 ? [{ name: "auctioneer", value: (row) => row.auctioneer }] : [];
+  const auctioneer = new Set(tasks.map((task) => task.auctioneer)).size > 1 ? [{ name: "auctioneer", isKey: true, value: (row) => row.auctioneer }] : [];
   const scores = (bid, text) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${text(value)}`).join(", ");
 
   let paid = 0;
@@ -129,8 +132,8 @@ function auction(outcome, { trace, faults, lead }) {
     shortenedNote(outcome, "auctions", "auctions"),
     foldedTable([
       ...auctioneer,
-      { name: "auction", value: (task) => task.auction },
-      { name: "task", value: (task) => task.task },
+      { name: "auction", isKey: true, value: (task) => task.auction },
+      { name: "task", isKey: true, value: (task) => task.task },
       { name: "name", value: (task) => task.name, onlyInCsv: tasks.every((task) => task.name === "task") },
       { name: "winner", value: (task) => task.winner },
       real("payment", (task) => task.payment),
@@ -141,9 +144,9 @@ function auction(outcome, { trace, faults, lead }) {
     outcome.auctions.some((one) => one.shortened?.bids) && h("p", { class: "note" }, "The table leaves out some losing bids of large auctions. A run with --tables lists all."),
     bids.length > 0 && foldedTable([
       ...auctioneer,
-      { name: "auction", value: (bid) => bid.auction },
-      { name: "task", value: (bid) => bid.task },
-      { name: "bidder", value: (bid) => bid.bidder },
+      { name: "auction", isKey: true, value: (bid) => bid.auction },
+      { name: "task", isKey: true, value: (bid) => bid.task },
+      { name: "bidder", isKey: true, value: (bid) => bid.bidder },
       real("price", (bid) => bid.price),
       real("score", (bid) => bid.score),
       { name: "score by criterion", value: (bid) => scores(bid, String), show: (bid) => scores(bid, (value) => rounded(value, 4)) },
@@ -162,11 +165,8 @@ function bundles(outcome, { trace, faults, lead }) {
     ], outcome.bundles, "bundles", "bundle"));
 }
 
-/** A job's id holds its owner in the upper 32 bits and its number in the lower. */
-const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
-
 function hierarchy(outcome, { trace, faults, lead, failed }) {
-  const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace) : [];
+  const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace, outcome.jobs.length > 1) : [];
   const { reviews, rejections } = outcome.changes ?? {};
   const tree = whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace));
   const chart = whole(trace, EXECUTION_RECORDS, "Task execution", () => gantt("Task execution", trace, bars, faults));

@@ -1,11 +1,12 @@
 // The fault timeline (src/tools/report/explanations/fault_periods.hpp): a figure of its own, and the intervals that plots shade.
 // The figure also marks the changes of members.
+import { cut, listed } from "./cut.js";
 import { h, section, svg } from "./dom.js";
 import { count, counted, duration } from "./units.js";
 
 const FAULTS_MAX = 40;
 const LABEL_LENGTH_MAX = 28;
-const PERIODS_NAMED = 3;
+const PERIODS_NAMED_MAX = 3;
 const REPLICAS_NAMED = 4;
 
 const neverEnds = ([, until], end) => (until ?? end) >= end;
@@ -26,7 +27,7 @@ export function faultIntervals(faults = [], end = 0) {
     else spans.push(span);
   }
 
-  const starts = timed.slice(0, FAULTS_MAX).flatMap(({ fault, kind, periods }) => periods.filter((period, i) => i === 0 || neverEnds(period, end))
+  const starts = cut(timed, FAULTS_MAX).shown.flatMap(({ fault, kind, periods }) => periods.filter((period, i) => i === 0 || neverEnds(period, end))
     .map(([time]) => ({ time, label: fault.length > LABEL_LENGTH_MAX ? kind : fault })));
   return { spans, starts: starts.sort((a, b) => a.time - b.time) };
 }
@@ -35,7 +36,7 @@ function periodsText(periods, end) {
   const text = ([from, until]) => until !== null && duration(from) === duration(until) ? `at ${duration(from)}` : `from ${from ? duration(from) : "the start"} until ${(until ?? end) >= end ? "the end" : duration(until)}`;
   if (!periods.length) return "never in force";
   if (throughout(periods[0], end)) return "the whole run";
-  return periods.slice(0, PERIODS_NAMED).map(text).join(", ") + (periods.length > PERIODS_NAMED ? `, and ${count(periods.length - PERIODS_NAMED)} more` : "");
+  return listed(periods.map(text), PERIODS_NAMED_MAX);
 }
 
 /** Counts the messages that a fault has met, and says what it did to them if that is certain. */
@@ -53,9 +54,9 @@ function messagesText({ kind, effects: { lost, delivered, duplicates } }, counts
 
 /** What a behaviour has reported, in its own words. */
 function actionsText({ actions, reports }) {
-  const listed = Object.entries(actions);
-  const others = listed.reduce((left, [, times]) => left - times, reports);
-  return [...listed.map(([action, times]) => (times > 1 ? `${action} (${count(times)} times)` : action)), others > 0 && counted(others, "other action")]
+  const named = Object.entries(actions);
+  const others = named.reduce((left, [, times]) => left - times, reports);
+  return [...named.map(([action, times]) => (times > 1 ? `${action} (${count(times)} times)` : action)), others > 0 && counted(others, "other action")]
     .filter(Boolean).join(", ");
 }
 
@@ -94,11 +95,12 @@ export function faultTimeline({ faults, metrics, outcome }, trace) {
   const row = (one) => h("li", {}, `${one.fault}: ${periodsText(one.periods, end)}`, one.effects && one.periods.length > 0 && effect(one),
     svg("svg", { viewBox: "0 0 1000 10", preserveAspectRatio: "none", "aria-hidden": "true" },
       one.periods.map(([from, until]) => svg("rect", { x: x(from), width: Math.max(x(until) - x(from), 1), height: 10 }))));
-  const list = (noun, all) => all.length > 0 && [
-    h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, all.slice(0, FAULTS_MAX).map(row)),
-    all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];
+  const list = (noun, all, remedy) => {
+    const { shown, notice } = cut(all, FAULTS_MAX, `${noun}s`, remedy);
+    return all.length > 0 && [h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, shown.map(row)), notice && h("p", { class: "note" }, notice)];
+  };
 
   return section(changes.length ? "Timeline of faults and member changes" : "Fault timeline",
     h("p", { class: "quiet" }, `The timeline covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded. A message to a stopped agent counts only for the fault that stopped it.`),
-    list("fault", faults), list("change", changes.map(changeInterval)));
+    list("fault", faults, "The plots mark the starts of at most as many."), list("change", changes.map(changeInterval)));
 }

@@ -1,5 +1,6 @@
 // Where the time of the work went: the parts of its latency, and the distribution of the latency.
 import { curve } from "./curve.js";
+import { listed } from "./cut.js";
 import { elementOf, folded, h, isNarrow, section } from "./dom.js";
 import { figure, figureNotes } from "./figure.js";
 import { PARTS, barRows, totalOf } from "./figure/latency_parts.js";
@@ -22,8 +23,8 @@ export function waitsOf({ verdict }, kind) {
 /** The groups of units for which `waits` has the parts, as [label, key]. */
 export const UNIT_GROUPS = [["middle 10%", "median_ns"], ["mean", "mean_ns"], ["slowest 5%", "slowest_ns"]];
 
-/** `given` are bars { label, parts } in nanoseconds. `notes` say what they lack, and the page also has the `remarks`. */
-export function partsFigure(kind, given, notes, remarks = []) {
+/** `given` are bars { label, parts } in nanoseconds. `notes` stand below them. */
+export function partsFigure(kind, given, notes) {
   const title = `Parts of the latency of ${inWords(kind)}`;
   const { unit, factor } = timeUnit(Math.max(...given.map(({ parts }) => totalOf(parts))));
   const scaled = (parts, divisor) => Object.fromEntries(PARTS.map(({ key }) => [key, (parts[key] ?? 0) / divisor]));
@@ -33,7 +34,7 @@ export function partsFigure(kind, given, notes, remarks = []) {
 
   return figure(title, { drawing: () => markup(plot({ ...view, title, notes: notes.filter(Boolean) }, PRINT_COLOURS, size).tree), rows: () => barRows({ bars: barsIn(1e6), unit: "ms" }) },
     h("div", { class: "picture parts", role: "img", "aria-label": `${title}. The CSV file has the values.` }, elementOf(plot(view, PAGE_COLOURS, size).tree)),
-    figureNotes([...notes, ...remarks]));
+    figureNotes(notes));
 }
 
 /** The table of work leaves out a warm-up, and the figures of this file do not. */
@@ -56,10 +57,9 @@ function timerName({ name, option, length_ns: length }, timers) {
 function partsRemarks({ timers, mean_ns: mean, slowest_ns: slowest }) {
   const share = (timer) => Math.max(timer.mean_ns / totalOf(mean), timer.slowest_ns / totalOf(slowest));
   const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => share(b) - share(a));
-  const named = longest.slice(0, TIMERS_NAMED_MAX)
-    .map((timer) => `${timerName(timer, timers)} takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
-  if (longest.length > named.length) named.push(`\`conclave waits\` lists ${counted(longest.length - named.length, "further timer")}`);
-  return [named.length > 0 && `Timers: ${named.join("; ")}.`, "The bars show where the time went, not what a change would save."];
+  const named = longest.map((timer) =>
+    `${timerName(timer, timers)} takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
+  return [named.length > 0 && `Timers: ${listed(named, TIMERS_NAMED_MAX, "; ")}.`, "The bars show where the time went, not what a change would save."];
 }
 
 /**
@@ -92,7 +92,7 @@ function figuresOf(about, kind) {
   const waits = waitsOf(about, kind);
   const bars = waits && UNIT_GROUPS.map(([label, key]) => ({ label, parts: waits[key] }));
   return [
-    waits && partsFigure(kind, bars, [...partsOmissions(waits), warmUpText([about], kind)], partsRemarks(waits)),
+    waits && partsFigure(kind, bars, [...partsOmissions(waits), warmUpText([about], kind), ...partsRemarks(waits)]),
     distributionPlot(kind, [about], [plottedWork(about)?.[kind]]),
   ].filter(Boolean);
 }

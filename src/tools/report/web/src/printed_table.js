@@ -12,6 +12,9 @@ function leastWidth({ name, cells, alignment }) {
   return Math.max(word, Math.min(longest(texts), alignment ? WORD_MAX : TEXT_MAX));
 }
 
+/** The letters of a title can be wider than the `ch` of its column, so it keeps its words whole unless one is very long. */
+const headClass = (name, alignment) => `${alignment ?? ""} ${name.split(/\s/).every((word) => word.length <= WORD_MAX) ? "whole-words" : ""}`;
+
 /** `columns` are { name, alignment, isKey, cells }, with a `td` for each row. Without a key, the first column is repeated. */
 export function printedTables(given) {
   const columns = given.map((column) => ({ ...column, width: leastWidth(column) }));
@@ -28,6 +31,6 @@ export function printedTables(given) {
   // Paper has no way to unfold a cell.
   for (const { cells } of columns) for (const cell of cells) for (const fold of cell.querySelectorAll("details")) fold.open = true;
   return parts.map((part) => h("div", { class: "table" }, h("table", {},
-    h("thead", {}, h("tr", {}, part.map(({ name, alignment, width }) => h("th", { class: alignment, style: `min-width: ${width}ch` }, name)))),
+    h("thead", {}, h("tr", {}, part.map(({ name, alignment, width }) => h("th", { class: headClass(name, alignment), style: `min-width: ${width}ch` }, name)))),
     h("tbody", {}, part[0].cells.map((_, row) => h("tr", {}, part.map(({ cells }) => cells[row].cloneNode(true))))))));
 }

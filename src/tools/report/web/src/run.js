@@ -1,4 +1,5 @@
 // The report of one run.
+import { notesOf, warningsOf } from "./advisories.js";
 import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
 import { contents } from "./contents.js";
@@ -30,7 +31,7 @@ function setup({ agents, groups, network, faults }, bottleneck, summaries = {}) 
   const entry = (name, text, ...more) => [h("dt", {}, name), h("dd", {}, items(withUnits(text)), more)];
   return h("div", { class: "setup", role: "group", "aria-label": "setup" },
     h("dl", {}, h("dt", {}, counted(agents, "agent")), groups.map((group) => h("dd", {}, group))),
-    h("dl", {}, entry("network", network, bottleneck && [" · ", h("span", { class: "bottleneck" }, `bottleneck: ${bottleneck}`)]), entry("faults", faults)),
+    h("dl", {}, entry("network", network, bottleneck && [" · ", h("span", { class: "bottleneck" }, withCode(`bottleneck: ${bottleneck}`))]), entry("faults", faults)),
     Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(([name, text]) => entry(name, text))));
 }
 
@@ -55,7 +56,9 @@ function checksOf(checks, story) {
     { name: "detail", value: (check) => check.shown, show: (check) => (isHeadline(check) ? "see the headline" : withMicro(check.shown)) },
   ];
   const isUneventful = checks.every((check) => state(check) === "pass" || check.applies === false);
-  return section("Checks", isUneventful ? foldedTable(columns, checks, "checks", "check") : table(columns, checks, "checks"));
+  const idle = checks.filter((check) => check.applies === false).length;
+  const summary = `Show the ${counted(checks.length - idle, "check")}${idle > 0 ? `, and ${count(idle)} that ${idle === 1 ? "does" : "do"} not apply` : ""}`;
+  return section("Checks", isUneventful ? foldedTable(columns, checks, "checks", "check", summary) : table(columns, checks, "checks"));
 }
 
 function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 0, messages_delivered: delivered, messages_dropped: dropped,
@@ -165,7 +168,6 @@ export function runReport(about) {
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about), failed);
   const map = about.map && travel && movement(travel, about.map, faults);
   const work = workSections(about, trace, faults);
-  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${withUnits(note).replace(/^assumed: /, "the run assumes ")}`));
   const steps = causes(story, verdict.verdict === "pass", goTo);
 
   // A Gantt chart shows where late work lost its time. Without a chart, the picture of an agreement or an auction is its pattern of messages.
@@ -174,7 +176,7 @@ export function runReport(about) {
   const isCrowded = !failed && about.setup.agents >= MANY_AGENTS && (!leading || Boolean(leading.querySelector(".picture")));
   const [first, second] = leadsWithSteps ? [h("div", { class: "lead" }, steps), leading] : [leading, steps];
   const evidence = [failed && faultEffects(about.effects), possibleCauses(verdict), about.lost && noReturn(about.lost)];
-  const results = [instancesSection(verdict.instances), notes];
+  const results = [instancesSection(verdict.instances), notesOf(verdict)];
   const latency = latencySection(about);
   const timeline = trace && faultTimeline(about, trace);
 
@@ -183,7 +185,7 @@ export function runReport(about) {
     h("h1", {}, badge(verdict), " ", withMicro(story.sentence)),
     setup(about.setup, bottleneckText(verdict), failed ? {} : verdict.summaries), // the cause of a failure needs the room
     failed && failureSummary(about),
-    verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${withUnits(warning)}`)),
+    warningsOf(verdict),
   ];
 
   // The list of contents follows the first entry of the opening.

@@ -92,12 +92,16 @@ export class SpaceTime {
     const shared = this.shown.filter((lane) => lane.agents.length > 1);
     this.left = shared.length ? LEFT_OF_SHARED : LEFT;
 
-    const split = h("select", { onchange: () => this.choose({ opened: new Set(shared[split.value].agents) }) },
-      h("option", { value: "" }, "choose a lane"), shared.map((lane, i) => h("option", { value: i }, lane.label)));
+    // The arrow keys change a selection, so only the button splits. The controls are then made anew, and get the focus back.
+    const reopen = (agents) => {
+      this.choose({ opened: new Set(agents) });
+      this.laneList.querySelector("select, button")?.focus();
+    };
+    const lane = h("select", { "aria-label": "shared lane" }, shared.map(({ label }, i) => h("option", { value: i }, label)));
     this.laneList.replaceChildren(...[
       shared.length > 0 && `${count(agents.length)} agents in ${this.shown.length} lanes. `,
-      shared.length > 0 && h("label", {}, "Split ", split, " "),
-      opened.size > 0 && h("button", { type: "button", onclick: () => this.choose({ opened: new Set() }) }, "merge again"),
+      shared.length > 0 && h("span", {}, lane, " ", h("button", { type: "button", onclick: () => reopen(shared[lane.value].agents) }, "Split"), " "),
+      opened.size > 0 && h("button", { type: "button", onclick: () => reopen([]) }, "merge again"),
     ].filter(Boolean));
   }
 
@@ -369,9 +373,13 @@ export class SpaceTime {
   }
 
   step(direction) {
-    const { rows, trace, selected } = this;
+    const { rows, trace } = this;
     if (!rows.length) return;
-    let at = selected === null ? this.position(rows, this.from) : this.position(rows, trace.time[selected]);
+
+    // A selection that the reader has left behind does not count.
+    const isInView = this.selected !== null && trace.time[this.selected] >= this.from && trace.time[this.selected] <= this.until;
+    const selected = isInView ? this.selected : null;
+    let at = this.position(rows, selected === null ? this.from : trace.time[selected]);
     if (selected !== null) {
       while (rows[at] < selected) at++;
       at += direction > 0 && rows[at] !== selected ? 0 : direction;
@@ -411,9 +419,10 @@ export class SpaceTime {
     canvas.addEventListener("pointercancel", (event) => pointers.delete(event.pointerId));
 
     canvas.addEventListener("wheel", (event) => {
-      if (!event.ctrlKey && !event.shiftKey && document.activeElement !== canvas) return; // the page scrolls
+      const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY);
+      if (!isSideways && !event.ctrlKey && !event.shiftKey && document.activeElement !== canvas) return; // the page scrolls
       event.preventDefault();
-      if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
+      if (isSideways) {
         const shift = this.timeAt(event.deltaX) - this.timeAt(0);
         this.show(this.from + shift, this.until + shift);
       } else if (event.deltaY !== 0) {
@@ -442,20 +451,12 @@ export class SpaceTime {
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.draw());
   }
 
-  /** Parses a text such as `replica, client[0..2]` into a set of agents; null means all. */
+  /** The agents that a text such as `replica` or `client[0..2]` names. */
   agentsCalled(text) {
-    if (!text.trim()) return null;
-    const chosen = new Set();
-    for (const part of text.split(",")) {
-      const [, name, first, last] = part.trim().match(/^(.*?)(?:\[(\d+)(?:\.\.(\d+))?\])?$/) || [];
-      for (const group of this.trace.groups) {
-        if (group.name !== name) continue;
-        const from = first === undefined ? 0 : Number(first);
-        const until = first === undefined ? group.count - 1 : Number(last ?? first);
-        for (let i = from; i <= Math.min(until, group.count - 1); i++) chosen.add(group.first + i);
-      }
-    }
-    return chosen;
+    const [, name, first, last] = text.match(/^(.*?)(?:\[(\d+)(?:\.\.(\d+))?\])?$/);
+    const group = this.trace.groups.find((one) => one.name === name);
+    const ranks = Array.from({ length: group?.count ?? 0 }, (_, rank) => rank);
+    return ranks.filter((rank) => first === undefined || (rank >= Number(first) && rank <= Number(last ?? first))).map((rank) => group.first + rank);
   }
 
   /** The section with the diagram and its controls. */
@@ -464,9 +465,10 @@ export class SpaceTime {
     const agents = h("input", {
       placeholder: `all, or ${this.trace.nameOf(0)}, …`,
       onchange: () => {
-        const set = this.agentsCalled(agents.value);
-        agents.setCustomValidity(set && !set.size ? "There is no such agent" : "");
-        if (agents.reportValidity()) this.choose({ agents: set, agentNames: agents.value.trim() });
+        const names = agents.value.split(",").map((name) => name.trim()).filter(Boolean);
+        const unknown = names.find((name) => this.agentsCalled(name).length === 0);
+        agents.setCustomValidity(unknown ? `There is no agent “${unknown}”` : "");
+        if (agents.reportValidity()) this.choose({ agents: names.length ? new Set(names.flatMap((name) => this.agentsCalled(name))) : null, agentNames: names.join(", ") });
       },
     });
 

@@ -1,11 +1,13 @@
 // The report of two runs: their results side by side, and where they diverge.
+import { notesOf, warningsOf } from "./advisories.js";
 import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
+import { listed } from "./cut.js";
 import { h, section } from "./dom.js";
 import { storySteps, storyTitle } from "./story.js";
 import { foldedTable } from "./table.js";
 import { RUN_NAMES, workOfTwo, workSentence } from "./two_work.js";
-import { counted, moment } from "./units.js";
+import { moment } from "./units.js";
 
 /** The numbers of an object, by their paths. */
 function numbersOf(object, path = "", found = new Map()) {
@@ -35,6 +37,7 @@ function sideBySide(runs) {
 }
 
 const OPTIONS_NAMED_MAX = 3;
+const FIELDS_NAMED_MAX = 4;
 const VALUE_LENGTH_MAX = 60;
 
 /** Says which runs fail, and by which checks. */
@@ -46,14 +49,17 @@ function failureSentence(runs) {
   return a === b ? `Both runs fail ${a}`.trim() + "." : `A fails ${a}, and B fails ${b}.`;
 }
 
-/** `options` are those of src/tools/report/page/option_differences.hpp. Those of stacks are named only if no other differs. */
+/** Says which value an option or a field has in each run. */
+function valuesClause(name, [a, b]) {
+  const shown = (value) => (value === null ? "not set" : `\`${value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}…` : value}\``);
+  return `\`${name}\` is ${shown(a)} in A and ${shown(b)} in B`;
+}
+
+/** `options` are those of src/tools/report/page/option_differences.hpp. Only those of the first rank are named. */
 function optionSentence(options) {
   if (!options.length) return "The two scenarios have the same options.";
-  const shown = (value) => (value === null ? "not set" : `\`${value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}…` : value}\``);
-  const named = options.filter((option) => option.is_of_stack === options[0].is_of_stack).slice(0, OPTIONS_NAMED_MAX);
-  const clauses = named.map(({ path, values: [a, b] }) => `\`${path}\` is ${shown(a)} in A and ${shown(b)} in B`);
-  if (named.length < options.length) clauses.push(`${counted(options.length - named.length, "further option")} ${options.length - named.length === 1 ? "differs" : "differ"}`);
-  return `${clauses.join("; ")}.`;
+  const named = Math.min(options.filter(({ rank }) => rank === options[0].rank).length, OPTIONS_NAMED_MAX);
+  return `${listed(options.map(({ path, values }) => valuesClause(path, values)), named, "; ")}${named < options.length ? " in the table below" : ""}.`;
 }
 
 const optionSection = (options) => options.length > 0 && section("Options that differ",
@@ -68,7 +74,7 @@ const partingEvent = (run) => run.parting.find(({ role }) => role === "event" ||
 
 const hasStory = ({ story }) => story.steps.length > 0;
 
-/** `divergence` has the `number` of the first event that differs, and its `time`. Equal runs have none, and no sentence about their `releases`. */
+/** `divergence` has the `number` of the first event that differs, its `time` and its `fields`. Equal runs have none, and no sentence about their `releases`. */
 export function reportOfTwo({ sentence, divergence, releases, options, runs }) {
   const side = (content) => h("div", { class: "figures" }, runs.map((run, i) => h("div", {}, content(run, RUN_NAMES[i]))));
   const events = (run, name) => [h("h3", {}, name), h("ol", { class: "causes" }, run.parting.map((event) =>
@@ -78,7 +84,9 @@ export function reportOfTwo({ sentence, divergence, releases, options, runs }) {
   const faults = divergence && !readsAlike && runs.map(partingEvent).map((event, i) =>
     event?.role === "fault" && event.time === divergence.time && ` In ${RUN_NAMES[i]}, ${event.text} at ${moment(event.time)}.`);
   const parting = divergence && section("First divergence and its causes",
-    h("p", {}, sentence, faults, readsAlike && " The two events differ only in fields that `conclave diff` shows."), side(events));
+    h("p", {}, sentence, faults, readsAlike && divergence.fields?.length > 0 &&
+      ` The two events differ in their fields: ${listed(divergence.fields.map(({ name, values }) => valuesClause(name, values)), FIELDS_NAMED_MAX, "; ")}.`),
+    side(events));
 
   // Runs that differ from their start have no common past that could explain anything. If only one fails, that past matters most.
   const failing = RUN_NAMES.filter((_, i) => runs[i].verdict.verdict === "fail");
@@ -92,6 +100,8 @@ export function reportOfTwo({ sentence, divergence, releases, options, runs }) {
     side((run, name) => [
       h("p", {}, h("strong", { class: "side" }, name), badge(run.verdict), run.story.sentence),
       (run.verdict.cause_test?.summary ?? []).map((line) => h("p", { class: "quiet" }, line)),
+      warningsOf(run.verdict),
+      notesOf(run.verdict),
       commandLine(run.command)]),
     place === "first" && parting,
     workOfTwo(runs),

@@ -5,7 +5,7 @@ import { faultIntervals } from "./fault_intervals.js";
 import { UNIT_GROUPS, distributionPlot, partsFigure, partsOmissions, waitsOf, warmUpText } from "./latency.js";
 import { endOfSteps, inSeconds, intervalText, isDiagonal, middleOf, overlaid, seconds, unfinishedText } from "./plots.js";
 import { table } from "./table.js";
-import { NO_VALUE, rounded } from "./units.js";
+import { NO_VALUE, changeText } from "./units.js";
 import { figureText, inWords, rankedKinds, timingOf, valueAt } from "./work.js";
 
 export const RUN_NAMES = ["A", "B"];
@@ -48,7 +48,7 @@ function otherRows(runs) {
 const differenceOf = ({ values: [a, b] }) => (a === null || b === null ? null : b - a);
 const changeOf = (row) => (differenceOf(row) === null || row.values[0] === 0 ? null : (100 * differenceOf(row)) / Math.abs(row.values[0]));
 const signed = (value, text) => (value === null ? NO_VALUE : value === 0 ? "0" : `${value > 0 ? "+" : "−"}${text(Math.abs(value))}`);
-const changeText = (row) => signed(changeOf(row), (size) => `${rounded(size, 2)}%`);
+const changeInWords = (row) => (changeOf(row) === null ? NO_VALUE : changeOf(row) === 0 ? "0" : changeText([changeOf(row), row.values[0]]));
 
 function comparisonTable(rows) {
   const column = (name, i) => ({ name, value: (row) => row.values[i], show: (row) => row.texts?.[i] ?? figureText(row, row.values[i]) });
@@ -58,34 +58,44 @@ function comparisonTable(rows) {
     { name: "unit", value: (row) => row.unit, onlyInCsv: true },
     ...RUN_NAMES.map(column),
     { name: "B − A", value: differenceOf, show: (row) => signed(differenceOf(row), (size) => figureText(row, size, Math.max(...row.values))) },
-    { name: "change", unit: "%", value: changeOf, show: changeText },
+    { name: "change", unit: "%", value: changeOf, show: changeInWords },
     ...RUN_NAMES.map((name, i) => ({ name: `${name}, offered`, value: (row) => row.offered?.[i], onlyInCsv: true })),
   ], rows, "comparison");
 }
 
 function latencySentence(kind, mean, worst) {
   const [a, b] = mean.values.map((value) => figureText(mean, value));
-  if (a !== b) {
-    const [ofA, ofB] = mean.values;
-    const change = ofA > 0 && ofB >= 2 * ofA ? `${rounded(ofB / ofA, 2)} times as long` : changeText(mean);
-    return `The mean latency of ${inWords(kind)} is ${a} in A and ${b} in B (${change}).`;
-  }
+  if (a !== b) return `The mean latency of ${inWords(kind)} is ${a} in A and ${b} in B${changeOf(mean) ? ` (${changeInWords(mean)})` : ""}.`;
   const [worstOfA, worstOfB] = worst.values.map((value) => figureText(worst, value));
   return `The mean latency of ${inWords(kind)} is ${a} in both runs${worstOfA === worstOfB ? "" : `; the worst is ${worstOfA} in A and ${worstOfB} in B`}.`;
 }
 
-/** Compares the measured work: how much of it completed, unless that is equal and all, and its latency. Null without common work. */
+function saturationSentence(runs, kind) {
+  const names = RUN_NAMES.filter((_, i) => runs[i].verdict.work_timing?.[kind]?.saturated);
+  return names.length > 0 && `${names.length > 1 ? "Both runs are" : `${names[0]} is`} saturated, so the latency depends on the length of the run.`;
+}
+
+/** Says how much of its own work each run has completed. */
+function separateWorkSentence(runs) {
+  const [a, b] = runs.map((run) => {
+    const [kind] = kindsOf([run]);
+    return kind ? `${run.verdict.work[kind].completed} of ${run.verdict.work[kind].offered} ${inWords(kind)}` : "no work";
+  });
+  return `A completes ${a}, and B ${b}. These are different kinds of work, so their latencies are not compared.`;
+}
+
+/** Compares the measured work: how much of it completed, unless that is equal and all, and its latency. Null without any work. */
 export function workSentence(runs) {
   const [kind] = kindsOf(runs);
   if (!kind) return null;
   const rows = workRows(runs, kind);
   const [completed, mean, worst] = ["completed", "mean latency", "worst latency"].map((label) => rows.find((row) => row.label === label));
-  if (completed.values.includes(null)) return null;
+  if (completed.values.includes(null)) return separateWorkSentence(runs);
 
   const hasLatencies = differenceOf(mean) !== null;
   const isAllDone = differenceOf(completed) === 0 && completed.values.every((value, i) => value === completed.offered[i]);
   return [!(isAllDone && hasLatencies) && `A completes ${completed.texts[0]} ${inWords(kind)}, and B ${completed.texts[1]}.`,
-    hasLatencies && latencySentence(kind, mean, worst)].filter(Boolean).join(" ");
+    hasLatencies && latencySentence(kind, mean, worst), hasLatencies && saturationSentence(runs, kind)].filter(Boolean).join(" ");
 }
 
 /** The faults of both runs for the plots. One that only one run has gets the name of that run. */

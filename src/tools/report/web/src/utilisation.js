@@ -1,5 +1,5 @@
 // How busy the links, processors and disks of a run were.
-import { folded, h, svg } from "./dom.js";
+import { folded, h, svg, withCode } from "./dom.js";
 import { shortenedNote } from "./plots.js";
 import { table } from "./table.js";
 import { counted, duration, rounded } from "./units.js";
@@ -24,7 +24,7 @@ export function busiestResources({ busiest_resources: all }) {
   const bar = (share) => svg("svg", { viewBox: "0 0 1 1", preserveAspectRatio: "none", "aria-hidden": "true" }, svg("rect", { width: share, height: 1 }));
   return h("figure", {}, h("figcaption", {}, h("strong", {}, "Utilisation of the busiest resources")),
     h("dl", { class: "usage", "aria-label": "busiest resources" },
-      shown.map(({ name, utilisation }) => [h("dt", {}, name), h("dd", {}, bar(utilisation)), h("dd", {}, percent(utilisation))])));
+      shown.map(({ name, utilisation }) => [h("dt", {}, withCode(name)), h("dd", {}, bar(utilisation)), h("dd", {}, percent(utilisation))])));
 }
 
 /** The hosts and core links that the metrics list. */
