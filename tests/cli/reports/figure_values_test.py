@@ -175,7 +175,7 @@ class Runs(Checked):
 
         self.check_figures({
             "Request latency": lambda rows: self.assert_close(latencies, column(rows, "latency [ms]")),
-            "Throughput": self.rates("request_completed", "completed"),
+            "Throughput": self.rates("request_completed", "completed requests"),
             "Decisions": self.rates("decided", "decisions of all replicas"),
             "Distribution of the latency of requests": check_distribution,
             "Parts of the latency of requests": check_parts,

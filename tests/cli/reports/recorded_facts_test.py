@@ -21,7 +21,7 @@ RACKS = """\
 platform: { cluster: { racks: 2, uplink_bandwidth: 10Mbps } }
 agents:
   - { group: a, count: 4, hosts: ["rack-0*"], stack: [traffic], traffic: { to: b },
-      workload: { rate: 40/s, duration: 1s, payload: 10kB } }
+      workload: { rate: 110/s, duration: 1s, payload: 10kB } }
   - { group: b, count: 4, hosts: ["rack-1*"], stack: [traffic] }
 """
 TWO_OWNERS = """\

@@ -42,7 +42,7 @@ class Openings(Pages):
     def test_two_runs_begin_with_their_work(self) -> None:
         runs = [self.run_json(MANAGER_CRASH, "--set", f"faults[0].count={count}")["work_timing"] for count in (1, 0)]
         self.open(self.report(MANAGER_CRASH, MANAGER_CRASH, "--set-b", "faults[0].count=0"))
-        self.assertRegex(self.text("h1"), r"^The mean latency of jobs is \S+ s in A and \S+ s in B \(−\d+(\.\d)?%\)")
+        self.assertRegex(self.text("h1"), r"^The mean latency of jobs is \S+ s in A and \S+ s in B \(\d+(\.\d)?% lower\)")
         self.assertEqual(["Work", "First divergence and its causes"], self.headings()[:2])
         worst = next(row for row in self.rows("comparison") if row["figure"] == "worst latency")
         self.assertEqual([f"{run['jobs']['latency_ns']['max'] / 1e9:.4g} s" for run in runs], [worst["A"], worst["B"]])
@@ -81,13 +81,14 @@ class Openings(Pages):
         self.open(self.report("s.yaml"))
         self.assertRegex(self.text("h1 + p"), r"^With HotStuff instead of PBFT, mean latency is \d+% higher at all 2 points\.$")
         self.assertEqual("Differences between designs", self.text("h1 + p + section h2"))
-        self.assertEqual("mean latency against replica count", self.text("figcaption strong"))
-        self.assertIn("equal at all points: done (10)", self.text("figure + p"))
+        self.assertEqual("mean latency, done against replica count", self.text("figcaption strong"))
+        self.expect(OK, self.conclave("report", "s.yaml", "-o", "s.svg"))
+        self.assertEqual(2, (self.folder / "s.svg").read_text().count('class="panel"'))
 
         estimates = json.loads(self.conclave("sweep", "status", "s.yaml", "--json").stdout)["estimates"]
         _, *bars = csv.reader(self.exported("Parts of the mean latency of requests", "CSV").splitlines())
         self.assertEqual([round(row["estimate"]) for row in estimates if row["metric"] == "latency"],
-                         [round(1e6 * sum(map(float, bar[2:-4]))) for bar in bars])
+                         [round(1e6 * sum(map(float, bar[2:-2]))) for bar in bars])
 
 
 if __name__ == "__main__":

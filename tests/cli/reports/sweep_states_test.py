@@ -11,20 +11,20 @@ DESIGNS = "designs: { A: {}, B: { title: other, agents.client.workload.payload: 
 OFFERED = "offered: work.requests.offered"
 DOWN = '{ faults: [{ behaviour: crash, agents: "replica[0..1]", at: 0s }] }'
 
-# Each design but the first has one mark.
+# The designs give each of the six marks.
 MARKED = """\
 scenario:
   platform: { star: { latency: 10ms } }
   agents: [{ group: peer, count: 2, stack: [exactly_once, traffic], workload: { rate: 200/s, duration: 2s } }]
 designs:
   plain: {}
-  failing: { checks: [{ at_least_once: { within: 1ms } }] }
+  failing: { agents.peer.stack: [traffic], faults: [{ link: duplicate, probability: 10% }], checks: [no_duplication] }
   lossy: { agents.peer.stack: [traffic], faults: [{ link: loss, probability: 10% }] }
   rare: { agents.peer.stack: [traffic], agents.peer.workload: { requests: 1 }, faults: [{ link: loss, probability: 70% }] }
-  byzantine: { faults: [{ behaviour: replay, agents: "peer[0]" }] }
-  saturated: { agents.peer.exactly_once.window: 4 }
+  byzantine: { agents.peer.count: 4, faults: [{ behaviour: replay, agents: "peer[0]" }] }
+  saturated: { agents.peer.exactly_once.window: 2 }
   short: { agents.peer.workload.duration: 100ms }
-repetitions: 3
+repetitions: 8
 metrics: { average: performance.latency_ns.mean, tail: performance.latency_ns.p99 }
 figures: [{ x: design, y: [average, tail] }]
 """
@@ -53,15 +53,16 @@ class States(Copies):
     def test_designs_without_a_common_seed_are_not_compared(self) -> None:
         self.write("a.yaml", SHORT)
         self.write("s.yaml", f"scenario: a.yaml\nrepetitions: 2\n{DESIGNS}metrics: {{ {OFFERED} }}")
-        for where in ("design = A and seed = 1", "design = B and seed = 2"):
-            self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--where", where))
-        self.open(self.report("s.yaml"))
+        for shard in ("1/4", "4/4"):
+            self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--shard", shard, "--journals", "journals"))
+        self.conclave("sweep", "merge", "merged.sqlite", *sorted((self.folder / "journals").iterdir()))
+        self.open(self.report("merged.sqlite"))
         self.assertEqual("offered was not compared: no seed has a value in both designs.", self.text(".result"))
 
     def test_an_uncompared_metric_is_named_beside_one_that_differs(self) -> None:
         result = self.result("designs: { A: {}, B: { platform.star.latency: 10us } }\n"
                              "metrics: { tail: performance.latency_ns.p99, slowest: performance.latency_ns.max }")
-        self.assertRegex(result, r"^With B instead of A, slowest is 4\d0 times lower. tail was not compared: too few units.$")
+        self.assertRegex(result, r"^With B instead of A, slowest is 4\d\d times lower. tail was not compared: too few units.$")
         self.assertEqual(["not compared T"], [row["tail [ms]"] for row in self.rows("differences")])
 
     def test_one_design_without_values(self) -> None:
@@ -98,7 +99,8 @@ class Marks(Copies):
         for metric in ("average", "tail"):
             title = f"{metric} [ms]"
             table = console.split(f"\n{title}\n")[1].split("\n\n")[0]
-            marks = {name: marks_in(cell) for name, cell in re.findall(r"^  (\w+) +(.*)", table, re.MULTILINE)}
+            cells = dict(re.findall(r"^  (\w+) +(.*)", table, re.MULTILINE))
+            marks = {name: marks_in(cell) for name, cell in cells.items()}
             seen += "".join(marks.values())
             self.assertEqual(marks, {row["design"]: marks_in(row[title]) for row in self.rows("points")})
             for name in ("points", figure):
@@ -108,13 +110,14 @@ class Marks(Copies):
                 self.assertEqual(saved[f"{title}, marks"], marks_in(shown[title]))
 
             panel = self.drawing(figure).findall(".//*[@class='panel']")[metric == "tail"]
-            drawn = [own for own in marks.values() if "T" not in own]
+            drawn = [marks[name] for name, cell in cells.items() if not cell.startswith("–")]
             for letter, sign in (("F", "failed"), ("M", "missing"), ("N", "not_counted"), ("S", "saturated")):
                 paths = "".join(path.get("d") for path in panel.findall(f".//*[@class='{sign}']"))
                 self.assertEqual(sum(letter in own for own in drawn), paths.count("M"), sign)
             hollow = [point for point in panel.findall(".//*[@class='point']") if point.get("fill") == "#fff"]
             self.assertEqual(sum("I" in own for own in drawn), len(hollow))
-            self.assertEqual(len(marks) - len(drawn), sum("T" in gap.text for gap in panel.findall(".//*[@class='gap']")))
+            gaps = "".join(gap.text for gap in panel.findall(".//*[@class='gap']"))
+            self.assertEqual("".join(marks.values()).count("T"), gaps.count("T"))
 
         self.assertLessEqual(set("FIMNST"), set(seen))
         for letter in "FIMNST":

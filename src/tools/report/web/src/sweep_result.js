@@ -144,7 +144,7 @@ export function resultSentence(sweep, rows) {
 
   const marks = lettersOf(sweep, metrics.flatMap(({ estimates }) => sweep.all.map((point) => estimates[point])));
   return h("p", { class: "result" }, [...sentences, ...uncomparedSentences(sweep, byMetric)].filter(Boolean).join(" "),
-    marks.length > 0 && h("span", { class: "warn" }, ` Some points are marked ${marks.map((letter) => `${letter} (${markName(sweep, letter)})`).join(" or ")}.`));
+    marks.length > 0 && h("span", { class: "warn" }, ` Some points are marked ${marks.map((letter) => `${letter} (${markName(sweep, letter)})`).join(", ")}.`));
 }
 
 /** Explains the marks of a table's estimates. */

@@ -71,9 +71,11 @@ function partsOf(parts) {
   return { name, label, parts, ...(stored === "ns" ? { unit, factor } : { unit: stored, factor: 1 }) };
 }
 
+const inNanoseconds = ({ stored_unit: unit }, value) => (/^([num]?s|min|h)$/.test(unit) ? value * parseQuantity(`1${unit}`).value : NaN);
+
 /** Whether a metric has the values of the total of some parts, each of which is rounded. */
-const equalsTotal = (metric, total) => metric.stored_unit === total.stored_unit && !metric.part_of &&
-  total.estimates.every(([size, mean], point) => metric.estimates[point][0] === size && Math.abs(metric.estimates[point][1] - mean) <= 1e-4 * mean);
+const equalsTotal = (metric, total) => !metric.part_of && !metric.entry_of && total.estimates.every(([size, mean], point) =>
+  metric.estimates[point][0] === size && Math.abs(inNanoseconds(metric, metric.estimates[point][1]) - inNanoseconds(total, mean)) <= 1e-4 * inNanoseconds(total, mean));
 
 /** Builds the axes from the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
 export const axesOf = ({ points, parameters, metrics, totals, correlations, meanings, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({

@@ -4,7 +4,7 @@ import { cut } from "../cut.js";
 import { count, counted } from "../units.js";
 import { exactly, grouped, shownAs, suitsLogarithm } from "./axes.js";
 import { curveChoices, curveOmissions, faultsOf } from "./curves.js";
-import { estimateColumns, hasMark, lettersOf, markKey, markLegend, markedText, unmarkedNote, withMarks } from "./estimates.js";
+import { estimateColumns, hasMark, lettersOf, markKey, markedText, unmarkedNote, withMarks } from "./estimates.js";
 import { cellAxis } from "./heat_map.js";
 import { firstPlot, linesOf, parameterColumns, unordered, valueName } from "./lines.js";
 import { barView } from "./point_bars.js";
@@ -216,7 +216,8 @@ export function viewOf(sweep, choices) {
       "An interval that ends in an arrow continues beyond the axis.",
     "Failed runs count if they have the metric.",
     x.isTime && "A run whose work has ended counts as 0 in later rates. If a run was cut off, the curve ends before its last step.",
-    ...markLegend(sweep, drawn.flatMap((point) => point.shown ?? [])),
+    ...lettersOf(sweep, drawn.flatMap((point) => point.shown ?? [])).filter((letter) => letter !== "F")
+      .map((letter) => `${sweep.meanings[letter].replace(/^./, (first) => first.toUpperCase())}.`),
     !isCurves && unmarkedNote(sweep, metrics.flatMap(({ estimates }) => points.map((point) => estimates[point])), choices.marks),
     tied.length > 0 && `Along with ${along.name}, the points differ in ${tied.join(", ")}.`,
     ...omissions,
