@@ -16,6 +16,7 @@
 
 #include "core/assert.hpp"
 #include "core/diagnostics.hpp"
+#include "simulator/process/interpreter_libraries.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/out_of_memory.hpp"
@@ -183,6 +184,7 @@ int main(int argc, char** argv) {
   // A file that reaches the size limit then fails at write(), which is reported, instead of killing the process.
   std::signal(SIGXFSZ, SIG_IGN);
   try {
+    conclave::load_interpreter_libraries(argv);
     conclave::filter_standard_streams();
     std::string command;
     for (int i = 0; i < argc; i++) command += (i > 0 ? " " : "") + conclave::shell_word(argv[i]);

@@ -15,7 +15,7 @@ test_with() {
     micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge $packages
     echo "$packages" >"$prefix/complete"
   fi
-  LD_PRELOAD=$prefix/lib/libstdc++.so.6 "$prefix/bin/python3" "$here/frameworks_test.py" "${@:3}"
+  "$prefix/bin/python3" "$here/frameworks_test.py" "${@:3}"
 }
 
 # conda-forge's LangChain requires an old version of the Agents SDK, so they cannot share an environment.
