@@ -32,14 +32,21 @@ TEST_CASE("the change rule names the real target of a change outside the own fol
   CHECK(target(Kind::create, "owner") == ".");
   CHECK(target(Kind::modify, "owner/new") == ".");
 
-  // Only a scratch file that was created exclusively can be changed, and only until it is removed.
+  // Only a scratch file that was created exclusively can be changed, also by a repeated call.
   CHECK(target(Kind::create, "tmp/old") == ".");
   CHECK(target(Kind::modify, "tmp/old") == "tmp/old");
   CHECK(target(Kind::create, "tmp/new") == ".");
   std::ofstream(top / "tmp/new") << "scratch";
   CHECK(target(Kind::modify, "tmp/new") == ".");
   CHECK(target(Kind::remove, "tmp/new") == ".");
-  CHECK(target(Kind::modify, "tmp/new") == "tmp/new");
+  CHECK(target(Kind::remove, "tmp/new") == ".");
+
+  // So can the entries of a scratch folder, however many scratch files come and go meanwhile.
+  CHECK(target(Kind::create, "tmp/folder") == ".");
+  fs::create_directory(top / "tmp/folder");
+  for (int i = 0; i < 9000; i++) target(Kind::create, ("tmp/" + std::to_string(i)).c_str());
+  CHECK(target(Kind::write, "tmp/folder/file") == ".");
+  CHECK(target(Kind::write, "tmp/0") == "tmp/0");
 }
 
 }  // namespace

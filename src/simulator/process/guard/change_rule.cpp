@@ -11,6 +11,7 @@ namespace fs = std::filesystem;
 
 /// In one path, as on Linux.
 constexpr int kFollowedLinksMax = 40;
+constexpr std::size_t kRecentEntriesMax = 4096;
 
 bool holds_no_data(const fs::path& path) {
   const std::string text = path.lexically_normal().native() + '/';
@@ -55,18 +56,27 @@ std::optional<fs::path> ChangeRule::outside_target(const PathChange& change, con
   if (!target) return std::nullopt;
 
   const bool is_own = std::ranges::mismatch(own_folder, *target).in1 == own_folder.end();
-  if (is_own || !can_succeed(change.kind, *target) || admit_scratch_file(change.kind, *target)) return std::nullopt;
+  if (is_own || !can_succeed(change.kind, *target) || admit_scratch_entry(change.kind, *target)) return std::nullopt;
   return target;
 }
 
-bool ChangeRule::admit_scratch_file(PathChange::Kind kind, const fs::path& target) {
+bool ChangeRule::admit_scratch_entry(PathChange::Kind kind, const fs::path& target) {
   if (kind == PathChange::Kind::create && temporary_folders_.contains(target.parent_path())) {
-    scratch_files_.insert(target);
+    if (recent_entries_.size() == kRecentEntriesMax) forget_removed_entries();
+    recent_entries_.insert(target);
     return true;
   }
 
-  if (kind == PathChange::Kind::remove) return scratch_files_.erase(target) > 0;
-  return scratch_files_.contains(target);
+  for (fs::path entry = target; entry.has_relative_path(); entry = entry.parent_path())
+    if (recent_entries_.contains(entry) || older_entries_.contains(entry)) return true;
+  return false;
+}
+
+void ChangeRule::forget_removed_entries() {
+  std::error_code ignored;
+  std::erase_if(older_entries_, [&](const fs::path& each) { return !fs::exists(fs::symlink_status(each, ignored)); });
+  older_entries_.merge(recent_entries_);
+  recent_entries_.clear();
 }
 
 }  // namespace conclave

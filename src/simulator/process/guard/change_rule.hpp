@@ -25,20 +25,23 @@ struct PathChange {
 
 class ChangeRule {
  public:
-  /// Libraries make semaphores and scratch files directly in the temporary folders. They may create a file there
-  /// exclusively, and then change and remove it.
+  /// Libraries make semaphores and scratch files directly in the temporary folders. An entry that was created there
+  /// exclusively is their own, with everything below it.
   explicit ChangeRule(const std::vector<std::filesystem::path>& temporary_folders);
 
   /// Call it before the change. Returns the real path if the change would succeed outside `own_folder`, which has no
   /// links. Devices, /proc and Python's caches hold no data of the user, so they count as inside.
+  /// The kernel repeats a call that a signal has interrupted, so the same call always gets the same answer.
   std::optional<std::filesystem::path> outside_target(const PathChange& change,
                                                       const std::filesystem::path& own_folder);
 
  private:
-  bool admit_scratch_file(PathChange::Kind kind, const std::filesystem::path& target);
+  bool admit_scratch_entry(PathChange::Kind kind, const std::filesystem::path& target);
+  void forget_removed_entries();
 
   std::set<std::filesystem::path> temporary_folders_;
-  std::set<std::filesystem::path> scratch_files_;
+  /// A recent entry may not exist yet, so only the older ones are forgotten when they are gone.
+  std::set<std::filesystem::path> recent_entries_, older_entries_;
 };
 
 }  // namespace conclave
