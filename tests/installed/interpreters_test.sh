@@ -11,14 +11,6 @@ folder=$(realpath "$2")
 shift 2
 last=${*: -1}
 
-# SciPy and greenlet may need a newer libstdc++ than the system's. If so, this prints the library that Conclave's error names.
-advised_preload() {
-  local said
-  echo "import greenlet, scipy.stats" >"$folder/imports_scipy.py"
-  said=$("$CONCLAVE" list --python "$folder/imports_scipy.py" 2>&1) && return
-  sed -n 's/.*run Conclave with LD_PRELOAD=//p' <<<"$said" | tail -n 1 | grep . || { echo "$said" >&2; return 1; }
-}
-
 for version in "$@"; do
   echo "== Python $version"
   prefix=$folder/$version
@@ -31,9 +23,8 @@ for version in "$@"; do
     micromamba install --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "libpython=$version"
   echo "${packages[*]}" >"$prefix/complete"
   export CONCLAVE_PYTHON=$prefix/bin/python3
-  preload=$(advised_preload)
   (
-    export LD_PRELOAD=$preload
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_application_guards_test.py" Libraries
     "$CONCLAVE_PYTHON" "$project/tests/project/docs/pages.py" "$CONCLAVE" "$project"/docs/{tutorial-protocol,python}.md
     "$CONCLAVE" test "$project/scenarios/python" | grep -v '^✔'
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"

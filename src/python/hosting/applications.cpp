@@ -12,6 +12,7 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
+#include "simulator/process/guard/confinement.hpp"
 #include "simulator/scenario/files/folder_entries.hpp"
 #include "simulator/scenario/files/input_files.hpp"
 #include "simulator/scenario/python/python_application.hpp"
@@ -41,22 +42,28 @@ std::string read_application(const Value& options) {
     const Object identity = read(options.find("run")->text, options.find("source")->text,
                                  texts_of_option(options, "arguments"), texts_of_option(options, "environment"),
                                  folder && folder->is_scalar() ? std::optional(folder->text) : std::nullopt,
-                                 texts_of_option(options, "fresh"));
+                                 texts_of_option(options, "fresh"), options.find("outside_changes")->text == "refuse");
     return hash128(identity.as<std::string>()).text();
   } catch (const Raised&) {
     throw UserError(Object::own(api.PyObject_Str(take_exception().get())).as<std::string>());
   }
 }
 
-/// The interpreter is never finalised, so Python cannot do this itself. Takes at most one folder in a process.
+/// The interpreter is never finalised, so Python cannot do this itself.
 void remove_at_exit(std::string folder) {
-  static const std::string removed = std::move(folder);
-  const auto remove_folder = [] {
-    std::error_code ignored;
-    if (::getpid() == first_process) std::filesystem::remove_all(removed, ignored);
+  static std::vector<std::string> removed;
+  removed.push_back(std::move(folder));
+  if (removed.size() > 1) return;
+
+  const auto remove_folders = [] {
+    if (::getpid() != first_process) return;
+    run_unconfined([] {
+      std::error_code ignored;
+      for (const std::string& each : removed) std::filesystem::remove_all(each, ignored);
+    });
   };
-  std::atexit(remove_folder);
-  std::at_quick_exit(remove_folder);
+  std::atexit(remove_folders);
+  std::at_quick_exit(remove_folders);
 }
 
 int role_number(const Bytes& path) {

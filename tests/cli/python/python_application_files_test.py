@@ -89,7 +89,33 @@ class PrivateFiles(FilesTest):
         self.assertEqual({"node[0]": ["1 {1}", "1 {2}", "1 {1}"], "node[1]": ["1 {1}"]}, self.output())
         self.assertEqual([], [name for name in self.files() if "count" in name and "/outputs/" not in name])
 
-    def test_changes_elsewhere_are_reported_or_refused(self):
+    def test_an_absolute_path_changes_only_the_copy_of_the_agent(self):
+        self.write("outside/old.log", "old ")
+        self.write("outside/deep/deeper/a", "")
+        self.application("""
+            import logging, os, pathlib, shutil, sqlite3, sys, tempfile, time
+            outside = pathlib.Path(sys.argv[1])
+            logging.basicConfig(filename=outside / "old.log", format="%(message)s")
+            logging.warning("new")
+            os.makedirs(outside / "uploads/today")
+            with tempfile.NamedTemporaryFile("w", dir=outside) as file:
+                print(os.path.dirname(file.name) == str(outside), os.path.exists(file.name))
+                shutil.copy(file.name, outside / "uploads/today/file")
+            sqlite3.connect(outside / "db").execute("CREATE TABLE t (x)")
+            print(sqlite3.connect(f"file:{outside}/db?mode=ro", uri=True).execute("SELECT * FROM t").fetchall())
+            shutil.rmtree(outside / "deep")
+            time.sleep(1)
+            with open(outside / "old.log") as log:
+                print(log.name, log.read().strip(), sorted(os.listdir(outside)), [each.name for each in outside.glob("*/*/*")])
+            """, options=f"arguments: ['{self.folder / 'outside'}']", count=2)
+        before = self.contents("outside")
+        lines = self.output("--twice")
+        self.assertEqual(before, self.contents("outside"))
+
+        real = subprocess.check_output([sys.executable, self.folder / "main.py", self.folder / "outside"], text=True).splitlines()
+        self.assertEqual({"node[0]": real, "node[1]": real}, lines)
+
+    def test_changes_elsewhere_are_private_refused_or_reported(self):
         code = """
             import contextlib, os, sqlite3, sys
             os.chdir(sys.argv[1])
@@ -101,8 +127,7 @@ class PrivateFiles(FilesTest):
             """
         outside = self.write("outside/a", "").parent
         self.write("outside/b", "")
-        for mode, kind, named, left in (("refuse", "refused_operation", "abdefg", "ab"),
-                                        ("report", "shared_file", "abcdefg", "cdefg")):
+        for mode, kind, named, left in (("refuse", "refused_operation", "g", "ab"), ("report", "shared_file", "abcdefg", "cdefg")):
             self.application(code, options=f"arguments: ['{outside}']" + ", outside_changes: report" * (mode == "report"))
             notes = json.loads(self.command("run", "run.yaml", "--json", "--strict"))["advisories"]
             self.assertEqual([str(outside / name) for name in named],

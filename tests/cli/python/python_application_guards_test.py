@@ -3,7 +3,9 @@
 import ctypes
 import errno
 import json
+import os
 import socket
+import sqlite3
 import textwrap
 import unittest
 
@@ -24,12 +26,12 @@ EMPTY_ORDERS = """
 UNIX_ADDRESS = "address = struct.pack('H108s', socket.AF_UNIX, os.fsencode(sys.argv[1]))\n"
 
 
-def without_kernel_guards():
-    """Makes this process and its children see a kernel without seccomp and Landlock."""
+def without_calls(*calls):
+    """Makes this process and its children see a kernel without these system calls."""
     library, allow, fail = ctypes.CDLL("libseccomp.so.2"), 0x7fff0000, 0x50000
     library.seccomp_init.restype = ctypes.c_void_p
     rules = ctypes.c_void_p(library.seccomp_init(allow))
-    for call in (b"seccomp", b"landlock_create_ruleset"):
+    for call in calls:
         assert library.seccomp_rule_add(rules, fail | errno.ENOSYS, library.seccomp_syscall_resolve_name(call), 0) == 0
     assert library.seccomp_load(rules) == 0
 
@@ -40,6 +42,15 @@ class GuardTest(ApplicationTest):
     def setUp(self):
         super().setUp()
         self.orders = self.write("project/orders.xml", ORDERS).resolve()
+
+    def command(self, code, *arguments):
+        return self.expect(code, self.conclave(*arguments, environment=self.environment, preexec_fn=self.before_start))
+
+    def install(self, name, code):
+        """Makes an installed package, and a program that imports it."""
+        self.write(f"site-packages/{name}.py", textwrap.dedent(code))
+        self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
+        self.application(f"import {name}", count=2)
 
     def run_program(self, code, program, *flags, argument="", options=""):
         """Returns the detail of `no_exceptions`."""
@@ -60,10 +71,17 @@ class GuardTest(ApplicationTest):
 
 
 class OnEverySystem:
-    def test_a_file_of_the_project_is_not_overwritten(self):
-        large = self.write("project/shop/large.xml", ORDERS + " " * (2 << 20))
-        self.run_program(CHECK_FAILED, EMPTY_ORDERS.format(path="str(here / 'large.xml')"))
-        self.assertTrue(large.read_text().startswith(ORDERS))
+    def test_the_import_of_a_package_changes_only_the_files_of_each_agent(self):
+        till = self.write("till.txt", "mine")
+        self.install("till", f"""
+            for path in ("till.txt", "{self.orders}"):
+                with open(path, "w") as file:
+                    file.write("new")
+            """)
+        self.command(OK, "validate", "run.yaml")
+        self.command(OK, "run", "run.yaml", "--out=out")
+        self.assertEqual(("mine", ORDERS), (till.read_text(), self.orders.read_text()))
+        self.assertEqual(["new"] * 2, [(self.folder / f"out/outputs/node-{rank}/home/till.txt").read_text() for rank in (0, 1)])
 
     def test_python_reads_any_file_of_the_project(self):
         self.write("project/data/deep/large", "x" * (2 << 20))
@@ -71,6 +89,28 @@ class OnEverySystem:
             file = here.parent / "data/deep/large"
             assert os.access(file, os.R_OK) and len(file.read_text()) == file.stat().st_size == 2 << 20
             """)
+
+
+class WithCompiledPackages(OnEverySystem):
+    def test_a_file_of_the_project_is_not_overwritten(self):
+        large = self.write("project/shop/large.xml", ORDERS + " " * (2 << 20))
+        self.run_program(CHECK_FAILED, EMPTY_ORDERS.format(path="str(here / 'large.xml')"))
+        self.assertTrue(large.read_text().startswith(ORDERS))
+
+    def test_compiled_code_reads_a_large_file_of_the_project(self):
+        self.write("project/shop/large.xml", ORDERS + " " * (2 << 20))
+        self.run_program(OK, "from lxml import etree; etree.parse(str(here / 'large.xml'))")
+
+    def test_the_import_of_a_package_changes_no_real_file_through_compiled_code_or_a_program(self):
+        self.install("till", f"""
+            import subprocess
+            from lxml import etree
+            subprocess.run(["rm", "{self.orders}"], stderr=subprocess.DEVNULL)
+            etree.ElementTree(etree.Element("orders")).write("{self.orders}")
+            """)
+        self.command(OK, "validate", "run.yaml")
+        self.command(CHECK_FAILED, "run", "run.yaml")
+        self.assertEqual(ORDERS, self.orders.read_text())
 
     def test_zeromq_is_refused_at_its_first_socket_even_if_the_error_is_caught(self):
         sink = self.own_socket()
@@ -86,16 +126,42 @@ class OnEverySystem:
 
 
 class WithoutKernelGuards(OnEverySystem, GuardTest):
-    before_start = staticmethod(without_kernel_guards)
+    before_start = staticmethod(lambda: without_calls(b"seccomp", b"landlock_create_ruleset"))
 
-    def test_compiled_code_changes_a_copy_and_a_note_states_the_limit(self):
-        self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"))
+    def test_a_compiled_package_is_refused_before_it_runs(self):
+        for first_line in ("", "import time; time.sleep(1)"):
+            self.application(first_line + textwrap.dedent(EMPTY_ORDERS.format(path=repr(str(self.orders)))))
+            self.assertRegex(self.command(USAGE, "run", "run.yaml").stderr, r"(?s)`lxml`.*`outside_changes:\s+report`")
+            self.assertEqual(ORDERS, self.orders.read_text())
+
+    def test_an_option_allows_it(self):
+        self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"), options="outside_changes: report")
         self.assertEqual(ORDERS, self.orders.read_text())
         self.assertEqual("<orders/>", (self.folder / "out/outputs/node-0/project/orders.xml").read_text())
-        self.assertIn("`lxml`", self.advice["unguarded_code"])
 
 
-class WithKernelGuards(OnEverySystem, GuardTest):
+class WithLandlockOnly(WithCompiledPackages, GuardTest):
+    before_start = staticmethod(lambda: without_calls(b"seccomp"))
+
+    def test_a_real_file_is_protected_and_the_commands_write_their_results(self):
+        self.environment["TMPDIR"] = str(self.write("temporary/other", "").parent)
+        self.application(EMPTY_ORDERS.format(path=repr(str(self.orders))))
+        self.write("sweep.yaml", "scenario: run.yaml\nrepetitions: 2\n")
+        self.command(CHECK_FAILED, "run", "run.yaml", "--out=out")
+        self.command(CHECK_FAILED, "run", "run.yaml", "--out=out")
+        self.assertIn("no_exceptions", self.command(OK, "sweep", "run", "sweep.yaml").stdout)
+
+        self.assertEqual(ORDERS, self.orders.read_text())
+        self.assertTrue((self.folder / "out/verdict.json").exists())
+        self.assertEqual(["other"], os.listdir(self.environment["TMPDIR"]))
+
+    def test_a_power_failure_does_not_guess_what_compiled_code_has_synced(self):
+        self.application("import numpy, time; numpy.save('a', numpy.arange(9)); time.sleep(2)",
+                         more="faults: [{ behaviour: power_failure, agents: node, at: 1s, lasts: 1s, keeps: 0 }]")
+        self.assertRegex(self.command(USAGE, "run", "run.yaml").stderr, r"`a.npy`, and its syncs")
+
+
+class WithKernelGuards(WithCompiledPackages, GuardTest):
     def test_lxml_reads_a_real_file_but_cannot_write_it(self):
         for path in ("str(here / '../orders.xml')", "sys.argv[1]"):
             with self.subTest(path):
@@ -156,6 +222,11 @@ class WithKernelGuards(OnEverySystem, GuardTest):
             """, "--twice")
         self.assertEqual(["application_files"], list(self.advice))
 
+    def test_shared_memory_is_private_and_a_run_with_a_lock_can_be_viewed(self):
+        self.application("import multiprocessing; visits = multiprocessing.Value('i', 0); visits.value += 1")
+        self.command(OK, "run", "run.yaml", "--no-trace", "--out=out")
+        self.command(OK, "trace", "export", "out", "--format=shiviz", "-o", "-")
+
     def test_the_processes_of_a_search_are_guarded(self):
         self.write("server.py", textwrap.dedent(f"""
             import ctypes, socket, time
@@ -195,6 +266,13 @@ class WithKernelGuards(OnEverySystem, GuardTest):
         self.assertIn("its run is repeated", done.stderr)
         self.assertEqual(ORDERS, self.orders.read_text())
         self.assertRaises(BlockingIOError, sink.accept)
+
+
+class Libraries(ApplicationTest):
+    def test_an_application_has_the_libraries_of_its_python_and_no_preloaded_ones(self):
+        self.application("import os, sqlite3; print(sqlite3.sqlite_version, os.environ.get('LD_PRELOAD'))",
+                         options="environment: [LD_PRELOAD]")
+        self.assertEqual({"node[0]": [f"{sqlite3.sqlite_version} None"]}, self.output())
 
 
 class Environment(ApplicationTest):

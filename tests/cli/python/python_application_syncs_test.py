@@ -5,7 +5,7 @@ import textwrap
 import unittest
 
 from application_support import ApplicationTest, group
-from support import CHECK_FAILED, OK
+from support import CHECK_FAILED, OK, USAGE
 
 # The first life runs the body. A later one prints the files.
 PROGRAM = """\
@@ -87,13 +87,61 @@ class PowerFailures(ApplicationTest):
         outages = [{"host": f"host-{number}", "at": "1s", "until": "2s"} for number in range(4)]
         self.assertIn(str({"a": ""}), self.files_after("write('a', '1')", count=8, more=f"outages: {json.dumps(outages)}"))
 
-    def test_what_compiled_code_has_written_is_kept(self):
-        self.assert_found([{"appended": "12", "mapped": "2"}], """
-            write("appended", "1")
-            ctypes.CDLL(None).write(os.open("appended", os.O_WRONLY | os.O_APPEND), b"2", 1)
-            write("mapped", "1")
-            mmap.mmap(os.open("mapped", os.O_RDWR), 1)[0] = ord("2")
+    def test_compiled_code_keeps_only_what_it_has_synced(self):
+        body = """
+            libc = ctypes.CDLL(None)
+            file = libc.creat(b"compiled", 0o600)
+            libc.write(file, b"1", 1), libc.fsync(file), libc.write(file, b"2", 1)
+            write("mapped", "ab", syncs=True)
+            view = mmap.mmap(os.open("mapped", os.O_RDWR), 2)
+            view[0] = ord("A")
+            view.flush()
+            view[1] = ord("B")
+            """
+        states = [{"compiled": "1", "mapped": "Ab"}, {"compiled": "12", "mapped": "Ab"}, {"compiled": "12", "mapped": "AB"}]
+        self.assert_found(states, body, *(stop(agents=f"node[{keeps}]", keeps=keeps) for keeps in range(3)))
+
+    def test_a_new_file_does_not_get_the_synced_content_of_a_removed_one(self):
+        self.assert_found([{"new": ""}], """
+            write("old", "1", syncs=True)
+            libc = ctypes.CDLL(None)
+            libc.unlink(b"old"), libc.write(libc.creat(b"new", 0o600), b"2", 1)
             """, stop(keeps=0))
+
+    def test_a_mapped_file_keeps_its_synced_content_across_a_kill(self):
+        self.assert_found([{"a": "1"}], """
+            write("a", "1", syncs=True)
+            view = mmap.mmap(os.open("a", os.O_RDWR), 1)
+            view[0] = ord("2")
+            """, stop("process_kill"), stop(at="3s", keeps=0))
+
+    def test_initial_content_counts_as_synced(self):
+        self.write("data/a", "given")
+        self.write("data/b", "given")
+        self.application(program("ctypes.CDLL(None).truncate(b'a', 0); os.rename('b', 'c'); write('c', '+')"),
+                         options="folder: data", more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertEqual({"node[0]": [str({"a": "given", "c": "given"})]}, self.output())
+
+    def test_a_run_is_refused_if_syncs_cannot_be_seen(self):
+        body = "libc = ctypes.CDLL(None); libc.write(libc.open(b'a', os.O_WRONLY | os.O_CREAT | os.O_DSYNC, 0o600), b'1', 1)"
+        self.application(program(body), more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertIn("O_DSYNC", self.expect(USAGE, self.conclave("run", "run.yaml")).stderr)
+
+    def test_sqlite_loses_the_commits_that_it_has_not_synced(self):
+        cases = {"synchronous = OFF;": [0], "journal_mode = WAL;": [0, 1, 2], "synchronous = NORMAL;": [0, 1, 2],
+                 "journal_mode = WAL; PRAGMA synchronous = NORMAL;": [0, 1]}
+        self.application(f"""
+            import socket, sqlite3, time
+            db = sqlite3.connect("db", isolation_level=None)
+            if not time.monotonic():
+                pragma = {list(cases)}[int(socket.gethostname()[-1])]
+                db.executescript(f"CREATE TABLE t (n); INSERT INTO t VALUES (0); PRAGMA {{pragma}} INSERT INTO t VALUES (1)")
+                db.execute("PRAGMA wal_checkpoint").fetchall()
+                db.execute("INSERT INTO t VALUES (2)")
+                time.sleep(5)
+            print([n for n, in db.execute("SELECT n FROM t")], *db.execute("PRAGMA integrity_check").fetchone())
+            """, count=len(cases), more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertEqual([[f"{rows} ok"] for rows in cases.values()], [lines for _, lines in sorted(self.output().items())])
 
     def test_the_commits_of_sqlite_are_kept(self):
         self.application("""

@@ -79,17 +79,59 @@ class Memory(ApplicationTest):
         self.assertEqual({"node[0]": ["log on", "set 3.0 below 1 True __main__"], "node[1]": ["None None home 0 True __main__"]},
                          self.output())
 
-    def test_an_installed_package_is_shared_unless_it_is_fresh(self):
-        self.write("site-packages/registry/__init__.py", "from .names import known\n")
-        self.write("site-packages/registry/names.py", "known = []\n")
-        code = "import registry; registry.known.append(1); print(len(registry.known))"
+    def install(self, name, code):
+        self.write(f"site-packages/{name}.py", textwrap.dedent(code))
         self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
-        self.application(code, count=2)
-        self.assertEqual({"node[0]": ["1"], "node[1]": ["2"]}, self.output())
-        self.assertRegex(self.advice["shared_library"], r"`registry.names.known`.*fresh: \[registry\]")
-        self.application(code, count=2, options="fresh: [registry]")
-        self.assertEqual({"node[0]": ["1"], "node[1]": ["1"]}, self.output())
-        self.assertEqual({}, self.advice)
+
+    def test_each_process_has_its_own_installed_packages(self):
+        self.install("registry/__init__", "")
+        self.install("registry/names", "known = []")
+        for imports in ("import registry.names, time", "import time; time.sleep(1); import registry.names",
+                        "import registry, time; time.sleep(1); import registry.names"):
+            with self.subTest(imports):
+                self.application(f"{imports}; time.sleep(1); registry.names.known.append(1); print(registry.names.known)", count=2)
+                self.assertEqual({"node[0]": ["[1]"], "node[1]": ["[1]"]}, self.output())
+                self.assertEqual({}, self.advice)
+
+    def test_a_package_that_an_argument_names_has_its_own_imports(self):
+        self.install("metrics", "names = []")
+        self.install("shop", "import metrics; metrics.names.append('requests'); print(metrics.names)")
+        self.application("import sys; __import__(sys.argv[1].partition(':')[0])", options="arguments: ['shop:app']", count=2)
+        self.assertEqual({"node[0]": ["['requests']"], "node[1]": ["['requests']"]}, self.output())
+
+    def test_a_package_with_a_compiled_module_is_shared_with_a_note(self):
+        self.application("import numpy; numpy.visits = getattr(numpy, 'visits', 0) + 1; numpy.newaxis = numpy.visits", count=2)
+        self.output()
+        self.assertIn("`numpy.newaxis`", self.advice["shared_library"])
+
+    def test_a_cache_survives_neither_a_kill_nor_the_execution_of_a_search(self):
+        self.install("store", "import functools\n@functools.cache\ndef database(): return []")
+        self.application("""
+            import socket, store, time
+            assert not store.database()
+            store.database().append(1)
+            socket.socket(type=socket.SOCK_DGRAM).sendto(b"", ("node-0", 1))
+            time.sleep(2)
+            """, more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
+        self.output()
+        self.expect(OK, self.conclave("explore", "run.yaml", "--schedules=6", "--jobs=1", environment=self.environment))
+
+    def test_processes_share_no_database_in_memory(self):
+        self.application("""
+            import sqlite3, time
+            first, second = (sqlite3.connect("file:orders?mode=memory&cache=shared", uri=True) for _ in range(2))
+            first.execute("CREATE TABLE t (x)")
+            print(second.execute("SELECT * FROM t").fetchall())
+            time.sleep(1)
+            """, count=2)
+        self.assertEqual({"node[0]": ["[]"], "node[1]": ["[]"]}, self.output())
+
+    def test_an_import_can_start_threads(self):
+        self.install("progress", "import threading; timer = threading.Timer(0.5, print, ['slow']); timer.start(); timer.cancel()")
+        self.install("flusher", "import threading; threading.Timer(0.5, print, ['flushed']).start()")
+        for first_line in ("", "import time; time.sleep(1)"):
+            self.application(f"{first_line}\nimport progress, flusher", count=2)
+            self.assertEqual({"node[0]": ["flushed"], "node[1]": ["flushed"]}, self.output())
 
     def test_a_killed_process_loses_the_state_of_an_installed_package(self):
         self.write("site-packages/registry.py", "known = []\n")

@@ -57,6 +57,7 @@ class Mistakes(PythonTest):
         code = PING + "    items = set()\n" + HANDLER
         self.assertRegex(self.advice(code + "self.items.add(self.id)", "shared_variable"), "^warning: .*`mine.Mine.items`")
         self.assertRegex(self.advice(code + "Mine.items.add(self.id)", "shared_variable"), "^warning: agents have changed")
+        self.assertRegex(self.advice(code + "self.id or self.items.add(0)", "shared_variable"), "^warning: .*`mine.Mine.items`")
 
     def test_an_assertion_among_the_results_of_gather(self):
         code = in_main("async def part(): raise ERROR\nawait asyncio.gather(part(), return_exceptions=True)")

@@ -82,7 +82,7 @@ agents:
 agents: [{ group: app, stack: [python_application], python_application: { run: remover.py } }]
 stop_at: 1s
 """)
-        self.assertIn("PermissionError", self.expect(CHECK_FAILED, self.conclave("run", scenario)).stdout)
+        self.expect(OK, self.conclave("run", scenario))
         self.assertEqual("keep", victim.read_text())
 
     def test_the_size_of_one_group_keeps_the_random_numbers_of_another(self):

@@ -1,29 +1,66 @@
-"""Reports what the guard of the process has found in the system calls of applications (simulator/process/guard/call_guard.hpp).
+"""Keeps compiled code from changing real files, with the best means that this system has.
 
-Python's own operations are examined earlier, by their audit events. Only those of compiled code are refused here.
+Python's own operations are examined earlier, by their audit events. The supervisor (simulator/process/guard/call_guard.hpp) sees
+those of compiled code, and this module reports its findings. It does not cover a file's times, or `io_uring`.
 
-The guard does not cover the import of an installed package, a file's times, or `io_uring`. Libraries may create scratch files
-exclusively in the system's temporary folders.
-
-On a system without the guard, compiled code finds only the copied files through `__file__`, so such a path cannot change the user's
-project. Only the known libraries (_interpreter/_bypassing.py) are then kept from real sockets.
+Without the supervisor, Landlock confines the thread before a compiled package runs (simulator/process/guard/confinement.hpp). It
+cannot be lifted, so all later temporary folders lie within one that it grants. Only the known libraries
+(_interpreter/_bypassing.py) are then kept from real sockets. A system with neither refuses compiled packages.
 """
 
+import enum
+import functools
 import os
-import sys
 import types
+from typing import Iterable
 
 from .._interpreter import _open_files
-from .._interpreter._warnings import Unobserved, lost_exceptions, remark
+from .._interpreter._warnings import SetupError, Unobserved, lost_exceptions, remark
 from .._native import native
-from . import _file_access
+from ._file_access import is_known_change, report_change
+from ._root_folder import RootFolder
 
-_NAMES_MAX = 3  # in the note
+Finding = tuple[bool, bytes, bytes]  # whether the call was refused, its action and its path
+
+_granted: RootFolder | None = None  # only with Landlock
 
 
-def report_findings(agent: int | None, time_ns: int) -> None:
+class Guard(enum.Enum):
+    SUPERVISOR = enum.auto()
+    LANDLOCK = enum.auto()
+    NONE = enum.auto()
+
+
+@functools.cache
+def guard() -> Guard:
+    """The first call sets the guard up, and must precede all temporary folders of applications."""
+    global _granted
+    if native.begin_call_guard(os.fsencode(os.devnull)):
+        return Guard.SUPERVISOR
+    if not native.can_confine_thread():
+        return Guard.NONE
+
+    _granted = RootFolder()
+    native.remove_at_exit(_granted.path)
+    os.environ["TMPDIR"] = _granted.path
+    return Guard.LANDLOCK
+
+
+def confine_thread() -> bool:
+    """Returns whether the compiled code of the calling thread is now guarded."""
+    return guard() == Guard.SUPERVISOR or bool(_granted and native.confine_thread(os.fsencode(_granted.path)))
+
+
+def admit_package(package: str) -> None:
+    """Call it before an application runs the compiled code of the package. Raises SetupError."""
+    if not confine_thread():
+        raise SetupError(f"the compiled code of `{package}` could change real files, because this system offers neither the "
+                         "notifications of seccomp nor Landlock: allow that with `outside_changes: report`")
+
+
+def report_findings(agent: int | None, time_ns: int, earlier: Iterable[Finding] = ()) -> None:
     """A refusal fails the run, because a library can ignore its error, or report it without the path."""
-    for is_refused, raw_action, raw_path in dict.fromkeys(native.take_guard_findings()):
+    for is_refused, raw_action, raw_path in dict.fromkeys([*earlier, *native.take_guard_findings()]):
         path = os.fsdecode(raw_path)
         action = raw_action.decode(errors="backslashreplace")
         if path:
@@ -35,22 +72,8 @@ def report_findings(agent: int | None, time_ns: int) -> None:
             text = _open_files.with_real_paths(f"compiled code of an application would have {action}, {advice}")
             remark("refused_operation", f"refused: {text}")
             lost_exceptions.append(Unobserved(agent, time_ns, PermissionError(text)))
-        elif not _file_access.is_known_change(path):
-            _file_access.report_change(path, action, refuses=False)
-
-
-def note_unguarded_modules() -> None:
-    """Call it if this system has no guard."""
-    packages = sorted((compiled_packages() - {*sys.stdlib_module_names, "greenlet"}) | (sys.modules.keys() & {"ctypes"}))
-    if packages:
-        names = ", ".join(f"`{name}`" for name in packages[:_NAMES_MAX]) + (" and others" if len(packages) > _NAMES_MAX else "")
-        remark("unguarded_code", f"this system offers no seccomp notifications, so the compiled code of {names} can change a real "
-               "file through its absolute path, and sees only those files of the project that have been copied")
-
-
-def compiled_packages() -> set[str]:
-    """The imported packages that have a compiled module."""
-    return {name.partition(".")[0] for name, module in list(sys.modules.items()) if file_of(module).endswith(".so")}
+        elif not is_known_change(path):
+            report_change(path, action, refuses=False)
 
 
 def file_of(module: object) -> str:

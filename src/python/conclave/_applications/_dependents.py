@@ -1,10 +1,6 @@
 """Finds the installed packages that import another one, as the extensions of Flask import Flask.
 
 If a process has its own copy of a package, such a dependent would keep the objects of some other copy.
-
-A restart compares the variables of the packages that the user's code names. If one has changed, later processes get their own copy
-of it and of the packages that import it, unless one of these has a compiled module. If several processes have used the same changed
-copy, the note `shared_library` says so.
 """
 
 import builtins
@@ -32,3 +28,8 @@ def with_dependents(package: str | None) -> set[str]:
     for each in found:
         found += _importers[each].difference(found, sys.stdlib_module_names, [PACKAGE])
     return set(found)
+
+
+def imported_by(packages: set[str]) -> set[str]:
+    """The packages that these have imported directly, during their own import."""
+    return {name for name, importers in _importers.items() if not importers.isdisjoint(packages)} if packages else set()

@@ -1,5 +1,7 @@
 """Sees each path before a process uses it. It prepares the paths in the mirror, and reports or refuses changes elsewhere.
 
+Few changes are left to refuse, because _absolute_paths.py sends real paths to the mirror.
+
 Compiled code raises no audit events, so it has a guard of its own (_compiled_code.py).
 
 `__file__`, like a path from `inspect`, lies in the mirror, whereas a code object's `co_filename` names the real file.
@@ -7,24 +9,25 @@ Compiled code raises no audit events, so it has a guard of its own (_compiled_co
 
 import errno
 import os
-from typing import Any
+from typing import Any, Callable
 
-from .._interpreter import _open_files
+from .._interpreter import _confinement, _open_files
+from .._interpreter._imports import finder
 from .._interpreter._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
+from ._database_snapshots import LOG_SUFFIXES
 from ._file_changes import FileChanges
 from ._mirror import Mirror
 from ._stubs import real_entry_of
 from ._syncs import Syncs
 
 REPORTS_MAX = 10  # in one execution
-_SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")
 _SQLITE_WAL_HEADER = (18, b"\x02")  # the offset and the value of the byte that marks the journal mode WAL
 _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
                "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
 _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
-EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", "mmap.__new__", *_LISTINGS, *CHANGES})
+EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *CHANGES})
 
 reported: set[str] = set()  # the actions that the current execution has reported
 changed_outside: set[str] = set()  # the real paths that applications have changed in this execution
@@ -36,7 +39,7 @@ def is_private(path: str) -> bool:
 
 def is_known_change(path: str) -> bool:
     """The journals of a database are part of its change."""
-    return any(path.removesuffix(suffix) in changed_outside for suffix in ("", *_SQLITE_SUFFIXES))
+    return any(path.removesuffix(suffix) in changed_outside for suffix in ("", *LOG_SUFFIXES))
 
 
 def _can_succeed(change: Change, path: str) -> bool:
@@ -59,11 +62,30 @@ def _has_write_ahead_log(database: str) -> bool:
 class FileAccess:
     """Prepares, counts and reports the file operations of one process."""
 
-    def __init__(self, mirror: Mirror, refuses: bool, changes: FileChanges | None, syncs: Syncs) -> None:
-        self.mirror, self.refuses, self.changes, self.syncs = mirror, refuses, changes, syncs
+    def __init__(self, mirror: Mirror, protects: bool, changes: FileChanges | None, syncs: Syncs) -> None:
+        """`protects` is False for `outside_changes: report`. Its changes are refused all the same while a folder is viewed."""
+        self.mirror, self.protects, self.changes, self.syncs = mirror, protects, changes, syncs
+        self.refuses = protects or _confinement.is_confined()
+        self.before_foreign_code: Callable[[], object] = lambda: None  # called when `ctypes` opens a library
+
+    def copy_of(self, path: Any, folder: int | None, changes: bool) -> str:
+        """The path in the mirror that stands for an argument of a function of `os`. It is empty unless that names a real entry."""
+        if not (self.protects and (changes or self.mirror.has_diverted)) or isinstance(path, int):
+            return ""
+        real = absolute(path, folder)
+        if not real or is_private(real + os.sep) or "\0" in real or holds_no_data(os.path.normpath(real)):
+            return ""
+
+        with _open_files.copying():
+            if changes:
+                self.mirror.divert(real.rstrip(os.sep) or os.sep)
+            return self.mirror.top + real if changes or self.mirror.hides(real) else ""
 
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Takes one of EVENTS. Raises OSError."""
+        if event == "ctypes.dlopen":
+            self.before_foreign_code()
+
         with _open_files.copying():
             if event in CHANGES:
                 paths = [self._prepare_change(absolute(arguments[each.path], each.folder and arguments[each.folder]), each)
@@ -75,9 +97,6 @@ class FileAccess:
                 if (self.changes or self.syncs.unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
                     self._note_unsynced(event, paths, arguments)
-            elif event == "mmap.__new__":
-                if self.syncs.unsynced:
-                    self.syncs.unsynced.count_as_synced(absolute(arguments[0]), is_mapped=True)
             elif event in _LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
                     self.mirror.fill(self.mirror.resolve(path))
@@ -96,12 +115,17 @@ class FileAccess:
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
 
-        if flags & WRITING_FLAGS:
+        if flags & WRITING_FLAGS and not self._is_folder(path):  # such a call fails, or makes a file without a name
             resolved = self._prepare_change(path, WRITE)
             if self.changes and (operation := _operation_of_open(resolved, flags)):
                 self._count(operation, resolved)
             if self.syncs.unsynced and flags & os.O_TRUNC and not flags & os.O_EXCL:
                 self.syncs.unsynced.before_truncation(resolved, 0)
+            if self.syncs.unsynced and flags & os.O_DSYNC:
+                self.syncs.unsynced.note_synced_writes(path)
+
+    def _is_folder(self, path: str) -> bool:
+        return os.path.isdir(self.mirror.resolve(path) if is_private(path) else path)
 
     def _note_unsynced(self, event: str, paths: list[str], arguments: tuple[Any, ...]) -> None:
         if not self.syncs.unsynced:
@@ -110,6 +134,8 @@ class FileAccess:
             self.syncs.unsynced.before_truncation(paths[0], arguments[1])
         elif event == "os.remove" or (event == "os.rename" and paths[0] != paths[1]):
             self.syncs.unsynced.before_removal(paths[-1])
+            if event == "os.rename":
+                self.syncs.unsynced.before_renaming(paths[0])
 
     def _count(self, operation: str | None, path: str) -> None:
         """A change of attributes has no operation. It is not counted, but a stop prevents it."""
@@ -122,17 +148,17 @@ class FileAccess:
         name, writes = _open_files.database_file(given)
         self._prepare_open(path := absolute(name), os.O_RDWR | os.O_CREAT if writes else os.O_RDONLY)
         if self.changes and path:
-            self.changes.database_files.update(self.mirror.resolve(path) + suffix for suffix in ("", *_SQLITE_SUFFIXES))
+            self.changes.database_files.update(self.mirror.resolve(path) + suffix for suffix in ("", *LOG_SUFFIXES))
         if not is_private(path):
             return
 
         resolved = self.mirror.resolve(path)
         if self.syncs.unsynced and writes:
-            self.syncs.unsynced.count_as_synced(resolved)
+            self.syncs.unsynced.open_database(resolved)
         if (real := real_entry_of(resolved)) and _has_write_ahead_log(real):  # even a reader creates files beside it
             self.mirror.copy_file(resolved)
         if not real_entry_of(resolved):
-            for suffix in _SQLITE_SUFFIXES:
+            for suffix in LOG_SUFFIXES:
                 self.mirror.copy_file(self.mirror.resolve(resolved + suffix))
 
     def _prepare_change(self, path: str, change: Change) -> str:
@@ -141,6 +167,9 @@ class FileAccess:
             return ""
 
         path = self.mirror.resolve(path, change.follows)
+        if not holds_no_data(path):
+            finder.note_effect()
+
         if is_private(path):
             if not is_stamping():
                 self.mirror.changed.add(path)

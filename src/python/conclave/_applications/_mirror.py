@@ -1,4 +1,4 @@
-"""An agent's own copy of the files around its modules. The copy is lazy, because a project can be of any size.
+"""An agent's own copy of the files around its modules, and of other real paths that it changes. The copy is lazy.
 
 The real path /a/b is TOP/a/b in the mirror. An entry begins as a stub: a symbolic link to the real entry, through which compiled
 code can read. Before Python code uses a path, resolve() replaces the stubs along it: a folder by a folder of stubs, and a file by a
@@ -16,22 +16,16 @@ import os
 import posix
 import shutil
 import stat
-from typing import Iterator
+from typing import Callable
 
 from .._interpreter import _open_files, _reads
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
 from ._stubs import make_stub, real_entry_in, real_entry_of, target_of
+from ._whole_files import keeping_times
 
 LINKS_MAX = 40  # in one path, as on Linux
-
-
-@contextlib.contextmanager
-def _keeping_times(folder: str) -> Iterator[None]:
-    before = posix.lstat(folder)
-    yield
-    os.utime(folder, ns=(before.st_atime_ns, before.st_mtime_ns))
 
 
 class Mirror:
@@ -40,6 +34,10 @@ class Mirror:
         self.top, self.is_guarded = top, is_guarded
         self.changed: set[str] = set()  # the resolved paths that the program has changed
         self.modules: dict[str, str] = {}  # the `__file__` of each module, by the real file that its code names
+        self.after_copy: Callable[[str, str], None] = lambda path, real: None
+        self.has_diverted = False
+        self._diverted: set[str] = set()  # the real paths whose changes have been sent here
+        self._diverted_folders: set[str] = set()  # their parents
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # the real path of each file that has been copied
         self._first_paths: dict[str, str] = {}  # by the new path of each entry that has been renamed or linked
@@ -52,10 +50,35 @@ class Mirror:
             is_new = self.claim(folder, name)
             folder = os.path.join(folder, name)
             if is_new:
-                with _keeping_times(os.path.dirname(folder)):
+                with keeping_times(os.path.dirname(folder)):
                     os.mkdir(folder)
                 os.utime(folder, (START_OF_RUN, START_OF_RUN))
                 self._sparse[folder] = set()
+
+    def divert(self, real: str) -> None:
+        """From now on the program sees its own copy of this real path, which need not exist."""
+        folder = os.path.realpath(os.path.dirname(real))
+        for path in (os.path.normpath(real), os.path.normpath(os.path.join(folder, os.path.basename(real)))):
+            self._diverted.add(path)
+            self._diverted_folders.add(os.path.dirname(path))
+        self._diverted.add(os.path.realpath(real))
+        self.has_diverted = True
+
+        while not os.path.isdir(folder):
+            folder = os.path.dirname(folder)
+        self.add_folder(folder)
+
+    def is_diverted(self, path: str) -> bool:
+        """Whether the program has changed this path in the mirror, or a folder above it, through its real path."""
+        above = path.removeprefix(self.top)
+        while above and above not in self._diverted:
+            above = above.rpartition(os.sep)[0]
+        return bool(above)
+
+    def hides(self, real: str) -> bool:
+        """Whether the program must read its own copy in place of this real path."""
+        paths = (os.path.normpath(real), os.path.realpath(real)) if self.has_diverted else ()
+        return any(path in self._diverted_folders or self.is_diverted(path) for path in paths)
 
     def claim(self, folder: str, name: str) -> bool:
         """True if the folder is sparse and the name is new to it. The caller then makes the entry."""
@@ -80,7 +103,7 @@ class Mirror:
         """Gives a sparse folder all its entries."""
         if (known := self._sparse.pop(folder, None)) is not None and os.path.isdir(folder):
             real = folder.removeprefix(self.top) or os.sep
-            with _keeping_times(folder):
+            with keeping_times(folder):
                 for name in entries_of(real):
                     if name not in known:
                         self.add_stub(os.path.join(folder, name), os.path.join(real, name))
@@ -118,7 +141,7 @@ class Mirror:
 
             entry = f"{done}/{name}"
             if self.claim(done, name):
-                with contextlib.suppress(FileNotFoundError), _keeping_times(done):
+                with contextlib.suppress(FileNotFoundError), keeping_times(done):
                     self.add_stub(entry, entry.removeprefix(self.top))
 
             target = target_of(entry)
@@ -136,9 +159,10 @@ class Mirror:
         if real := real_entry_of(path):
             copy = shutil.copy(real, f"{self.top}.partial")
             os.utime(copy, (START_OF_RUN, START_OF_RUN))
-            with _keeping_times(os.path.dirname(path)):
+            with keeping_times(os.path.dirname(path)):
                 os.replace(copy, path)
             self._originals[path] = real
+            self.after_copy(path, real)
 
     def is_copy(self, path: str) -> bool:
         return path in self._originals
@@ -172,7 +196,7 @@ class Mirror:
             _reads.note_read(os.path.normpath(path.removeprefix(self.top)))
 
     def _replace_by_folder(self, stub: str, real: str) -> None:
-        with _keeping_times(os.path.dirname(stub)):
+        with keeping_times(os.path.dirname(stub)):
             os.remove(stub)
             os.mkdir(stub)
 

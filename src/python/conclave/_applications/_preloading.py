@@ -2,7 +2,7 @@
 
 It takes only the imports with which a module begins, because other code may prepare an import, as by setting a variable.
 
-These imports see the variables of `environment` that have no placeholder.
+These imports see the variables of `environment` that have no placeholder. They run in a folder of their own (_import_sandbox.py).
 """
 
 import ast
@@ -10,29 +10,54 @@ import builtins
 import contextlib
 import functools
 import importlib
+import sys
 from importlib.machinery import PathFinder
 from typing import Iterable
 
+from .._interpreter._warnings import SetupError
 from . import _dependents, _environment, _output
+from ._import_sandbox import ImportProblems, import_guarded
 from ._sources import Sources
 
+_problems: dict[tuple[str, bool], ImportProblems] = {}  # by the module, and by whether its changes were refused
 
-def preload(sources: Sources, run: str, arguments: Iterable[str], environment: Iterable[str], fresh: Iterable[str]) -> None:
-    """An import that fails is repeated in the run, which reports it."""
+
+def preload(sources: Sources, run: str, arguments: Iterable[str], environment: Iterable[str], fresh: Iterable[str],
+            refuses_changes: bool) -> list[ImportProblems]:
+    """Returns the problems that each run must report. Raises SetupError."""
+    search = _ImportSearch(sources, {*fresh})
+    first = run.removesuffix(".py").partition(":")[0]
+    if sources.module_named(first) is not None or ":" in run or _is_package(first):
+        search.visit(first)
+    for argument in arguments:
+        if sources.module_named(argument.partition(":")[0]) is not None:
+            search.visit(argument.partition(":")[0])
+
     outer_import = builtins.__import__
     setattr(builtins, "__import__", _dependents.recording_import)
-
     try:
-        with _environment.for_imports(environment):
-            importer = _Importer(sources, {*fresh})
-            first = run.removesuffix(".py").partition(":")[0]
-            if sources.module_named(first) is not None or ":" in run or _is_package(first):
-                importer.visit(first)
-            for argument in arguments:
-                if sources.module_named(argument.partition(":")[0]) is not None:
-                    importer.visit(argument.partition(":")[0])
+        missing = [name for name in search.found if name not in sys.modules and (name, refuses_changes) not in _problems]
+        if all(name.partition(".")[0] in sys.stdlib_module_names for name in missing):
+            _import_standard_modules(missing, environment)
+        else:
+            found = import_guarded(missing, sources, environment, refuses_changes)
+            _problems.update({(name, refuses_changes): each for name, each in found.items()})
     finally:
         setattr(builtins, "__import__", outer_import)
+
+    problems = [_problems[name, refuses_changes] for name in search.found if (name, refuses_changes) in _problems]
+    for error in (error for each in problems for error in each.errors if isinstance(error, SetupError)):
+        raise error
+    return problems
+
+
+def _import_standard_modules(names: list[str], environment: Iterable[str]) -> None:
+    """They change no file, so they need no folder."""
+    with _environment.for_imports(environment):
+        with contextlib.redirect_stdout(_output.stream), contextlib.redirect_stderr(_output.stream):
+            for name in names:
+                with contextlib.suppress(Exception, SystemExit):
+                    importlib.import_module(name)
 
 
 def _is_package(name: str) -> bool:
@@ -41,10 +66,11 @@ def _is_package(name: str) -> bool:
     return bool(spec and spec.submodule_search_locations)
 
 
-class _Importer:
+class _ImportSearch:
     def __init__(self, sources: Sources, fresh: set[str]) -> None:
         self._sources, self._skipped = sources, fresh | sources.own_names
         self._seen: set[str] = set()
+        self.found: list[str] = []  # the installed modules, in the order of their imports
 
     def visit(self, name: str) -> bool:
         """Returns false if importing the module runs code of the user."""
@@ -60,10 +86,8 @@ class _Importer:
         if is_program or name.partition(".")[0] in self._skipped:
             return name.partition(".")[0] not in self._sources.own_names
 
-        # A package that keeps a standard stream must get that of the applications.
-        with contextlib.redirect_stdout(_output.stream), contextlib.redirect_stderr(_output.stream):
-            with contextlib.suppress(Exception, SystemExit):
-                importlib.import_module(name)
+        if name not in self.found:
+            self.found.append(name)
         return True
 
 

@@ -26,18 +26,19 @@ import weakref
 from importlib.machinery import ModuleSpec
 from typing import Any, Callable, NoReturn
 
-from .._interpreter import _cleanup, _open_files
+from .._interpreter import _cleanup, _descriptors, _open_files
 from .._interpreter._cleanup import Cleanup
-from .._interpreter._imports import finder, is_installed
-from .._interpreter._warnings import refused
+from .._interpreter._imports import WaitingThread, finder, is_installed, refuse_threads
+from .._interpreter._warnings import SetupError, Unobserved, lost_exceptions, refused
 from .._native import native
 from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
 from . import _compiled_code, _dependents, _environment, _final_state, _logged_errors, _output, _write_calls
 from ._agent_folder import AgentFolder
-from ._compiled_code import file_of
+from ._compiled_code import Guard, file_of, guard
 from ._file_access import FileAccess
 from ._file_changes import FileChanges
+from ._package_copies import can_be_copied
 from ._sources import Loader, Sources, original_module
 from ._syncs import Syncs
 from ._test_runners import PYTEST_OPTIONS
@@ -50,23 +51,33 @@ current: "Process | None" = None
 
 
 class Process:
-    def __init__(self, loop: Any, disk: Any, files: AgentFolder, sources: Sources, fresh: tuple[str, ...], *,
-                 refuses_changes: bool, expected_state: str) -> None:
+    def __init__(self, loop: Any, disk: Any, files: AgentFolder, sources: Sources, fresh: list[str],
+                 own_packages: Callable[[], set[str]], *, protects_files: bool, expected_state: str) -> None:
+        """`own_packages` returns the imported packages that the process must execute, beside `fresh`. Raises SetupError."""
         folder = files.path
         self.logged_errors = _logged_errors.LoggedErrors(loop, sources.installed_program)
         self.lines = _output.Lines(native.name(loop.agent))
         self.exit_functions: list[tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]] = []
         self.logger_settings: dict[tuple[logging.Logger, str], Any] = {}
-        self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program)}
+        self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program), *own_packages()}
+        self._own_packages, self._shared_imports = own_packages, len(finder.shared_modules)
 
         self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
         self._changes = FileChanges(loop, folder, self.lines) if native.reports_file_changes() else None
         if not files.unsynced and (native.can_lose_power() or native.syncs_take_time()):
-            files.unsynced = UnsyncedWrites(folder, native.can_lose_power())
+            with _open_files.copying():
+                files.unsynced = UnsyncedWrites(folder, files.mirror, native.can_lose_power(), guard() == Guard.SUPERVISOR)
+            _descriptors.replacing[folder] = files.unsynced.replacing
             native.attach_unsynced_files(files.unsynced)
         if self._changes or files.unsynced:
             _write_calls.install()
-        self._access = FileAccess(files.mirror, refuses_changes, self._changes, Syncs(loop, disk, files.unsynced))
+        self._access = FileAccess(files.mirror, protects_files, self._changes, Syncs(loop, disk, files.unsynced))
+
+        if self._access.refuses and guard() != Guard.SUPERVISOR:
+            self._access.before_foreign_code = _compiled_code.confine_thread
+            for package in sorted(finder.compiled_packages - {"greenlet"}):
+                if not _dependents.with_dependents(package).isdisjoint(sources.words | self.fresh):
+                    _compiled_code.admit_package(package)
 
         self._expected_state = expected_state
         self._state_when_killed: _final_state.FinalProcess | None = None
@@ -101,7 +112,9 @@ class Process:
             (threading, {"main_thread": lambda: main}), (asyncio.events, {"_event_loop_policy": None}),
             (atexit, {"register": self._register, "unregister": self._unregister}),
             (signal, {"alarm": _refuse_alarm, "pause": _wait_for_signal, "sigwait": _wait_for_signal}),
-            (finder, {"known": {}, "user_modules": self._spec_of, "in_application": True}), (_output.sink, {"lines": self.lines})]
+            (finder, {"known": {}, "user_modules": self._spec_of, "in_application": True, "admit_compiled": self._admit_compiled,
+                      "start_threads": _start_threads}),
+            (_output.sink, {"lines": self.lines})]
         self._settings = [(vars(owner), {name: value for name, value in values.items() if name in vars(owner)})
                           for owner, values in own]
 
@@ -113,6 +126,7 @@ class Process:
         except FileNotFoundError:  # the application has removed it
             os.chdir(self._folder)
 
+        self._follow_shared_imports()
         self._swap()
         sys.meta_path[:0] = self._import_hooks
         self._module_count = len(sys.modules)
@@ -137,6 +151,7 @@ class Process:
 
         with contextlib.suppress(FileNotFoundError):
             self._working_folder = os.getcwd()
+        self._follow_shared_imports()
         if len(sys.modules) != self._module_count:
             self._adopt_new_modules()
         self._import_hooks = [each for each in sys.meta_path if type(each).__module__.startswith("_pytest.")]
@@ -151,6 +166,10 @@ class Process:
         """A search kills the processes before it checks the execution."""
         return self._state_when_killed or _final_state.describe(self._loop, self._expected_state, self._program)
 
+    def close_databases(self) -> None:
+        if self._files.unsynced:
+            self._files.unsynced.close_databases()
+
     def kill(self) -> None:
         """Frees its memory, descriptors and locks. Nothing of that can be observed."""
         if self._state_when_killed:
@@ -164,8 +183,10 @@ class Process:
             finally:
                 self.leave()
 
-            for module in self._modules.values():  # the caches of libraries would keep all that a module refers to
-                if isinstance(getattr(module, "__loader__", None), Loader):
+            # The caches of libraries would keep all that a module refers to. But a shared module may have imported an own package.
+            is_needed = any(_dependents.with_dependents(package) - self.fresh for package in self.fresh)
+            for name, module in self._modules.items():
+                if isinstance(getattr(module, "__loader__", None), Loader) and not (is_needed and name.split(".")[0] in self.fresh):
                     vars(module).clear()
             self._modules, self._settings, self.logger_settings, self.exit_functions = {}, [], {}, []
             self._import_hooks = []
@@ -182,12 +203,18 @@ class Process:
         socket.setdefaulttimeout(self._timeout)
         self._modules, self._timeout = removed, timeout
 
-    def _adopt_new_modules(self) -> None:
-        """Adopts the modules that another loader, such as pytest's, has found in the mirror, and new dependents of the program."""
-        if dependents := _dependents.with_dependents(self._program) - self.fresh:
-            self.fresh |= dependents
-            self._module_names.update(_python_modules_of(dependents))
+    def _follow_shared_imports(self) -> None:
+        """Takes over the own modules that it has just imported as shared ones, and hides those that another process has."""
+        if self._shared_imports == len(finder.shared_modules):
+            return
+        new, self._shared_imports = finder.shared_modules[self._shared_imports:], len(finder.shared_modules)
 
+        # The process may already use the shared copy of an older package.
+        self.fresh |= _dependents.with_dependents(self._program).union(self._own_packages()).intersection(new)
+        self._module_names.update(name for name in new if name.partition(".")[0] in self.fresh)
+
+    def _adopt_new_modules(self) -> None:
+        """Adopts the modules that another loader, such as pytest's, has found in the mirror."""
         for name, module in list(sys.modules.items()):
             if name not in self._module_names and (file := file_of(module)).startswith(self._folder + os.sep):
                 self._module_names.add(name)
@@ -215,6 +242,14 @@ class Process:
                 _move(found, self._files.mirror.top + real)
         return found
 
+    def _admit_compiled(self, package: str) -> None:
+        try:
+            if self._access.refuses:
+                _compiled_code.admit_package(package)
+        except SetupError as error:  # the program may catch it
+            lost_exceptions.append(Unobserved(self._loop.agent, 0, error))
+            raise
+
     def _register(self, function: Callable[..., Any], /, *arguments: Any, **options: Any) -> Callable[..., Any]:
         """The functions of shared libraries, and that of `weakref`, would also act on other processes."""
         if native.in_run() and getattr(function, "__module__", None) != "weakref":
@@ -229,6 +264,13 @@ def _python_modules_of(packages: set[str]) -> list[str]:
     """Lists the imported modules of these packages. A compiled module cannot be executed twice."""
     return [name for name, module in list(sys.modules.items())
             if name.partition(".")[0] in packages and not file_of(module).endswith(".so")]
+
+
+def _start_threads(threads: list[WaitingThread]) -> None:
+    """The running process takes over a package that has started a thread, and every other process executes it again."""
+    refuse_threads([each for each in threads if not can_be_copied(each.package)])
+    for each in threads:
+        each.thread.start()
 
 
 def _move(spec: ModuleSpec, file: str) -> None:

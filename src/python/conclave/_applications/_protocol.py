@@ -21,10 +21,13 @@ from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
-from . import _compiled_code, _dependents, _environment, _file_access, _logged_errors, _mirror_calls, _syncs, _test_runners
+from . import _absolute_paths, _compiled_code, _environment, _file_access, _logged_errors, _mirror_calls, _syncs, _test_runners
 from ._agent_folder import AgentFolder
+from ._compiled_code import Guard, guard
 from ._compiled_reads import note_reads_through
 from ._final_state import FinalProcess
+from ._import_sandbox import ImportProblems
+from ._package_copies import PackageCopies, can_be_copied
 from ._placeholders import expand
 from ._preloading import preload
 from ._process import Process
@@ -32,9 +35,12 @@ from ._root_folder import RootFolder
 from ._sources import Loader, Sources
 
 _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
+_import_problems: dict[tuple[object, ...], list[ImportProblems]] = {}  # by these options and `outside_changes`
 
 _open_files.application_events = _file_access.EVENTS
+_shared_variables.can_be_copied = can_be_copied
 _mirror_calls.install()
+_absolute_paths.install()
 _syncs.install()
 _logged_errors.install()
 after_import("unittest", _test_runners.patch_unittest)
@@ -51,12 +57,12 @@ class _Execution:
     def __init__(self) -> None:
         self.root = RootFolder()
         _open_files.private_folder = self.root.path + os.sep
-        self.is_guarded: bool = native.begin_call_guard(os.fsencode(self.root.path))
+        native.begin_call_guard(os.fsencode(self.root.path))
         self.folders: dict[int, list[AgentFolder]] = collections.defaultdict(list)  # by agent; the last one is in use
         self.latest: dict[int, Process] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
-        _shared_variables.find_changed_packages()  # an earlier execution of a search has used them
+        self.packages = PackageCopies()
         _cleanup.at_end_of_execution.append(self._end)
 
         if _descriptors.has_searched_old_objects:  # the collection at each process's end must skip them
@@ -67,7 +73,7 @@ class _Execution:
     def folder_of(self, agent: int, is_kept: bool, sources: Sources) -> AgentFolder:
         if not (is_kept and self.folders[agent]):
             path = os.path.join(self.root.path, str(len(self.processes)))
-            self.folders[agent].append(AgentFolder(path, sources, self.is_guarded))
+            self.folders[agent].append(AgentFolder(path, sources, guard() != Guard.NONE))
         return self.folders[agent][-1]
 
     def _end(self) -> None:
@@ -83,6 +89,7 @@ class _Execution:
 
         for path in [each for each in sys.path_importer_cache if _file_access.is_private(str(each))]:
             del sys.path_importer_cache[path]
+        _descriptors.replacing.clear()
         _file_access.reported.clear()
         _file_access.changed_outside.clear()
         _logged_errors.end_execution()
@@ -92,9 +99,9 @@ class _Execution:
 class Application(Agent):
     """Runs an unchanged Python program as a process, with its own memory and its own folder.
 
-    The user's modules, and the package that `run` names, are executed afresh for each agent and each life. Other installed packages
-    are shared, unless `fresh` lists them or a restart finds their variables changed. The folder has the working directory, the home
-    and a copy of the files around the script. A power failure undoes the writes that no `fsync` has covered.
+    The user's modules, and the installed packages that they or the options name, are the process's own in each life, unless they
+    have a compiled module. The folder has the working directory, the home, and a copy of the files around the script and of any
+    other file that Python code changes. A power failure returns each file to its content at its last sync.
     Every restart loses the memory. The folder is erased only by `state: lost`. In `arguments` and `environment`, `{rank}`,
     `{count}`, `{host}`, `{hosts}`, `{peers}` and `{hosts.GROUP}` are replaced; `{peers:80}` adds a port to each host, and
     `{*peers}` gives one argument for each.
@@ -105,12 +112,12 @@ class Application(Agent):
         [], "the environment variables, each as NAME=value, or as NAME to pass on that of your shell; no others are passed on")
     source: str = option(".", "the folder in which `run` and the application's own modules are found; relative to the scenario")
     folder: str | None = option(None, "a folder of which each agent gets a copy as its working directory; by default that is empty")
-    fresh: list[str] = option([], "installed packages that are also executed afresh for each agent and each life")
+    fresh: list[str] = option([], "further installed packages that are executed afresh for each agent and each life")
     expected_final_state: Literal["exited", "running", "exited_or_listening"] = option(
         "exited_or_listening",
         "whether the program must have exited when the run ends, must be running, or may run only if it listens on a port")
     outside_changes: Literal["report", "refuse"] = option(
-        "refuse", "what happens if the program changes a file outside its own folders; it guards against accidents only")
+        "refuse", "`refuse` protects real files, and `report` lets the program change them; it guards against accidents only")
 
     _process: Process | None = None
 
@@ -134,16 +141,20 @@ class Application(Agent):
     def _launch(self, keeps_folder: bool) -> None:
         require_greenlet("an application")
         execution = _Execution.current = _Execution.current or _Execution()
-        sources = _sources[_key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)]
+        key = _key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)
+        sources = _sources[key]
+        for problems in _import_problems[(*key, self.outside_changes == "refuse")]:
+            _compiled_code.report_findings(self.id, native.true_ns(), problems.findings)
+            for error in problems.errors:
+                raise error.with_traceback(None)
         folder = execution.folder_of(self.id, keeps_folder, sources)
 
         loop = self._conclave_own_loop()
         loop.is_application = True
         _cleanup.applications.add(self.id)
-        refuses_changes = self.outside_changes == "refuse" or _confinement.is_confined()
-        fresh = (*self.fresh, *_packages_with_state(sources, is_restart=execution.lives[self.id] > 0))
-        process = self._process = Process(loop, self.disk, folder, sources, fresh, expected_state=self.expected_final_state,
-                                          refuses_changes=refuses_changes)
+        own_packages = functools.partial(execution.packages.own_packages, object(), sources.words, self.arguments)
+        process = self._process = Process(loop, self.disk, folder, sources, self.fresh, own_packages,
+                                          expected_state=self.expected_final_state, protects_files=self.outside_changes == "refuse")
 
         number = execution.lives[self.id] % 256 << 20 | self.id
         execution.lives[self.id] += 1
@@ -193,6 +204,7 @@ class Application(Agent):
             function, arguments, options = process.exit_functions.pop()
             function(*arguments, **options)
         _descriptors.flush(_descriptors.files_on(_descriptors.descriptors_of(self.id)))
+        process.close_databases()
 
     def _exit(self, status: object) -> NoReturn:
         """Ends the process, and also replaces os._exit(). No thread continues, and the host closes the sockets."""
@@ -219,19 +231,6 @@ class Application(Agent):
     @classmethod
     def _entry(cls) -> Any:
         return _ApplicationEntry(cls)
-
-
-def _packages_with_state(sources: Sources, is_restart: bool) -> set[str]:
-    """The installed packages whose variables an earlier process has changed, and their dependents. A new process must not find that
-    state, so it executes them afresh. That is impossible if one of them has a compiled module.
-    """
-    if is_restart:
-        _shared_variables.find_changed_packages()
-
-    changed = _shared_variables.changed_packages.intersection(sources.words).difference(_test_runners.RUNNERS)
-    compiled = _compiled_code.compiled_packages() if changed else set()
-    families = [_dependents.with_dependents(package) for package in changed]
-    return {package for family in families if family.isdisjoint(compiled) for package in family}
 
 
 class _ApplicationEntry(_BlockingEntry):
@@ -286,20 +285,22 @@ def written_files() -> list[WrittenFile]:
 
 def report_compiled_code() -> None:
     """The threads of a library can act after the last step."""
-    if execution := _Execution.current:
+    if _Execution.current:
         _compiled_code.report_findings(None, 0)
-        if not execution.is_guarded:
-            _compiled_code.note_unguarded_modules()
 
 
-def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str]) -> str:
-    """Takes the options, with absolute folders. Returns a text that changes with every input. Raises ValueError."""
+def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str],
+                 refuses_changes: bool) -> str:
+    """Takes the options, with absolute folders. Returns a text that changes with every input. Raises ValueError and SetupError."""
     for name in fresh:
         if not name.isidentifier():
             raise ValueError(f"found `{name}` in `fresh`, expected the name under which a whole package is imported")
-    sources = Sources(run, source, [*arguments, *environment], folder, fresh)
-    _sources[_key(run, source, arguments, environment, folder, fresh)] = sources
-    preload(sources, run, arguments, environment, fresh)
+
+    guard()
+    key = _key(run, source, arguments, environment, folder, fresh)
+    sources = _sources[key] = Sources(run, source, [*arguments, *environment], folder, fresh)
+    _import_problems[(*key, refuses_changes)] = preload(sources, run, arguments, environment, fresh,
+                                                        refuses_changes or _confinement.is_confined())
     return sources.identity() + _environment.passed_on_identity(environment)
 
 

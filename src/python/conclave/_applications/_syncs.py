@@ -18,12 +18,12 @@ from ._unsynced import Sync, UnsyncedWrites
 
 class Syncs:
     def __init__(self, loop: Any, disk: Any, unsynced: UnsyncedWrites | None) -> None:
-        """`unsynced` is None if writes can neither be lost nor take time."""
+        """`unsynced` is None if writes can neither be lost nor take time. `loop` is None for the imports before a run."""
         self._loop, self._disk, self.unsynced = loop, disk, unsynced
 
     def sync(self, path: str | None) -> None:
         """None stands for all files. A process that a fault has stopped syncs nothing."""
-        if self._loop.is_stopped or _cleanup.is_crashing():
+        if not self._loop or self._loop.is_stopped or _cleanup.is_crashing():
             return
 
         with _open_files.copying():

@@ -18,25 +18,25 @@ _STANDARD_ERROR = 2
 
 class _Target(NamedTuple):
     file: Any  # a descriptor or a FileIO
-    length: int
+    data: bytes | None  # None for a copy from another file
     offset: int | None = None  # None is the position of the file
 
 
-def _size_of(*buffers: Any) -> int:
-    return sum(memoryview(each).nbytes for each in buffers)
+def _joined(*buffers: Any) -> bytes:
+    return b"".join(buffers)
 
 
 def _target_of_copy(src: int, dst: int, count: int, offset_src: Any = None, offset_dst: Any = None, flags: int = 0) -> _Target:
-    return _Target(dst, count, offset_dst)
+    return _Target(dst, None, offset_dst)
 
 
 # The functions of `os`, each with a function that takes the same arguments.
 _WRITES: dict[str, Callable[..., _Target]] = {
-    "write": lambda file, data: _Target(file, _size_of(data)),
-    "pwrite": lambda file, data, offset: _Target(file, _size_of(data), offset),
-    "writev": lambda file, buffers: _Target(file, _size_of(*buffers)),
-    "pwritev": lambda file, buffers, offset, flags=0: _Target(file, _size_of(*buffers), None if offset == -1 else offset),
-    "sendfile": lambda out_fd, in_fd, offset, count: _Target(out_fd, count),
+    "write": lambda file, data: _Target(file, _joined(data)),
+    "pwrite": lambda file, data, offset: _Target(file, _joined(data), offset),
+    "writev": lambda file, buffers: _Target(file, _joined(*buffers)),
+    "pwritev": lambda file, buffers, offset, flags=0: _Target(file, _joined(*buffers), None if offset == -1 else offset),
+    "sendfile": lambda out_fd, in_fd, offset, count: _Target(out_fd, None),
     "copy_file_range": _target_of_copy,
     "splice": _target_of_copy,
 }
@@ -51,7 +51,7 @@ def install() -> None:
 
     methods = gc.get_referents(vars(io.FileIO))[0]
     methods["write"] = _watched(methods["write"], "write", _WRITES["write"])
-    methods["truncate"] = _watched(methods["truncate"], "truncate", lambda file, size=None: _Target(file, 0, size))
+    methods["truncate"] = _watched(methods["truncate"], "truncate", lambda file, size=None: _Target(file, None, size))
     getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()
 
 
@@ -80,14 +80,12 @@ def _change(access: Any, operation: str, path: str, target: _Target, perform: Ca
 
     flags = fcntl.fcntl(target.file, fcntl.F_GETFL)
     unsynced = access.syncs.unsynced if flags & (os.O_WRONLY | os.O_RDWR) else None
-    if unsynced:
-        with _open_files.copying():
-            _note_coming_change(unsynced, operation, path, target, appends=bool(flags & os.O_APPEND))
+    finish = _note_coming_change(unsynced, operation, path, target, appends=bool(flags & os.O_APPEND)) if unsynced else None
 
     result = perform()
-    if unsynced and operation == "write":
+    if finish:
         with _open_files.copying():
-            unsynced.after_write(path, result or 0)
+            finish(result or 0)
         if flags & os.O_DSYNC:
             access.syncs.sync(path)
 
@@ -96,12 +94,13 @@ def _change(access: Any, operation: str, path: str, target: _Target, perform: Ca
     return result
 
 
-def _note_coming_change(unsynced: Any, operation: str, path: str, target: _Target, appends: bool) -> None:
+def _note_coming_change(unsynced: Any, operation: str, path: str, target: _Target, appends: bool) -> Any:
+    """For a write, it returns the function that takes the number of bytes written."""
     offset = posix.lseek(target.file, 0, os.SEEK_CUR) if target.offset is None else target.offset
-    if operation == "truncate":
-        unsynced.before_truncation(path, offset)
-    else:
-        unsynced.before_write(path, offset, 0 if appends else target.length)
+    with _open_files.copying():
+        if operation == "truncate":
+            return unsynced.before_truncation(path, offset)
+        return unsynced.begin_write(path, None if appends else offset, target.data)
 
 
 def _file_at(descriptor: int, cut_files: dict[int, str]) -> str:

@@ -6,7 +6,7 @@ import gc
 import importlib
 import os
 import stat
-from typing import Any, Container, Iterable, NamedTuple
+from typing import Any, Callable, Container, ContextManager, Iterable, NamedTuple
 
 from .._native import native
 
@@ -22,6 +22,8 @@ class _Opened(NamedTuple):
 has_searched_old_objects = False
 _opened: dict[int, _Opened] = {}  # some have been closed since
 _mapped: set[str] = set()  # files with a memory mapping
+# By the folder of an application: a context for the replacement of a file by its copy.
+replacing: dict[str, Callable[[str], ContextManager[None]]] = {}
 
 
 @functools.cache
@@ -161,7 +163,8 @@ def _detach_mappings(folder: str) -> None:
     """A mapping needs no descriptor. Each mapped file is replaced by a copy, so the dead process changes only the original."""
     for path in [each for each in _mapped if each.startswith(folder + os.sep)]:
         _mapped.remove(path)
-        with contextlib.suppress(FileNotFoundError), open(path, "rb") as original:
+        replacement = replacing[folder](path) if folder in replacing else contextlib.nullcontext()
+        with contextlib.suppress(FileNotFoundError), replacement, open(path, "rb") as original:
             os.remove(path)
             with open(path, "wb") as copy:
                 copy.write(original.read())

@@ -33,6 +33,7 @@ _NOTED_EVENTS: dict[str, Callable[[Any], None]] = {
 _WATCHED_EVENTS = {*_REFUSED_EVENTS, *_NOTED_EVENTS, *_cleanup.CHANGING_EVENTS}
 _DEBUGGER_MODULES = ("bdb", "pdb")
 _exit_process = os._exit
+start_real_thread = sys.modules["_thread"].start_new_thread
 
 
 def install() -> None:

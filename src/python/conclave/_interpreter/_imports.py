@@ -3,10 +3,10 @@
 import os
 import sys
 import types
-from importlib.machinery import ModuleSpec
-from typing import Any, Callable, Sequence
+from importlib.machinery import ExtensionFileLoader, ModuleSpec
+from typing import Any, Callable, NamedTuple, Sequence
 
-from .._native import PACKAGE_FOLDER, native
+from .._native import PACKAGE, PACKAGE_FOLDER, native
 from .._stdlib._seeding import ImportScope
 
 _INSTALLED = (os.path.dirname(os.__file__) + os.sep, PACKAGE_FOLDER + os.sep)
@@ -14,6 +14,18 @@ _patches: dict[str, list[Callable[[Any], object]]] = {}
 _patched: set[str] = set()
 # Returns a spec for a module of the user, or None for an installed one.
 UserModules = Callable[[ModuleSpec], ModuleSpec | None]
+
+
+class WaitingThread(NamedTuple):
+    """A thread that an installed module has started during its import. It belongs to no agent, so it has not run."""
+    package: str
+    thread: Any
+
+
+def refuse_threads(threads: list[WaitingThread]) -> None:
+    if threads:
+        raise RuntimeError(f"`{threads[0].package}` starts a thread during its import, and that thread belongs to no agent, "
+                           "because all agents share the package")
 
 
 def after_import(name: str, patch: Callable[[Any], object]) -> None:
@@ -39,6 +51,15 @@ def is_importing() -> bool:
     return frame is not None
 
 
+def importing_package() -> str:
+    """The installed package whose shared copy is being imported, or an empty text."""
+    return (ImportScope.current and ImportScope.current.installed_module or "").partition(".")[0]
+
+
+def _is_third_party(package: str) -> bool:
+    return package not in sys.stdlib_module_names and package not in ("", PACKAGE) and not package.startswith("_sysconfigdata")
+
+
 class _InstalledLoader:
     """Executes an installed module without using an agent's random stream, since only the first agent would import it."""
 
@@ -49,21 +70,33 @@ class _InstalledLoader:
         return getattr(self.original, name)
 
     def create_module(self, spec: ModuleSpec) -> Any:
+        package = spec.name.partition(".")[0]
+        if isinstance(self.original, ExtensionFileLoader) and package not in sys.stdlib_module_names:
+            if package != "greenlet":
+                finder.admit_compiled(package)
+            finder.compiled_packages.add(package)
+
+        was_importing = native.set_guarded_import(True)
         try:
             return self.original.create_module(spec)
-        except ImportError as error:
-            raise _with_preload_advice(error)
+        finally:
+            native.set_guarded_import(was_importing)
 
     def exec_module(self, module: Any) -> None:
         module.__loader__ = module.__spec__.loader = self.original
-        was_guarded = native.set_guarded_step(False)  # as for the packages that are imported before the run
+        finder.note_shared_module(module.__spec__.name, isinstance(self.original, ExtensionFileLoader))
+
+        was_importing = native.set_guarded_import(True)
         try:
             native.detached(lambda: self._execute(module))
         finally:
-            native.set_guarded_step(was_guarded)
+            native.set_guarded_import(was_importing)
+            threads = [] if importing_package() else finder.take_wanted_threads()
+
         finder.installed_imports += 1
         if not ImportScope.current:
             finder.after_imports()
+        finder.start_threads(threads)
 
     def _execute(self, module: Any) -> None:
         with ImportScope(module.__name__):
@@ -71,15 +104,6 @@ class _InstalledLoader:
             if module.__name__ not in _patched:  # not again after a reload
                 _patched.add(module.__name__)
                 apply_patches(module)
-
-
-def _with_preload_advice(error: ImportError) -> ImportError:
-    """The binary has loaded the system's libraries, so an extension module does not get the newer ones of its environment."""
-    library = os.path.basename(str(error).partition(": version `")[0])
-    newer = os.path.join(sys.base_prefix, "lib", library)
-    if library.startswith("lib") and os.path.isfile(newer):
-        error.msg = f"{error}\nThis package needs the {library} of its own environment: run Conclave with LD_PRELOAD={newer}"
-    return error
 
 
 class Finder:
@@ -92,6 +116,35 @@ class Finder:
         self.in_application = False
         self.installed_imports = 0
         self.after_imports: Callable[[], None] = lambda: None  # called after an installed module and all that it imports
+
+        # These describe the installed packages outside the standard library, as far as they have been imported for all agents.
+        self.shared_packages: set[str] = set()
+        self.compiled_packages: set[str] = set()
+        self.packages_with_effects: set[str] = set()  # their import has changed a file or left a thread
+        self.shared_modules: list[str] = []  # those in Python, in the order of their imports
+
+        self.waiting_threads: list[WaitingThread] = []
+        self.start_threads: Callable[[list[WaitingThread]], None] = refuse_threads  # called like after_imports()
+        self.admit_compiled: Callable[[str], None] = lambda package: None  # called before a compiled module is loaded
+
+    def note_shared_module(self, name: str, is_compiled: bool) -> None:
+        if _is_third_party(package := name.partition(".")[0]):
+            self.shared_packages.add(package)
+            if not is_compiled:
+                self.shared_modules.append(name)
+
+    def note_effect(self) -> None:
+        """The running code changes a file."""
+        if _is_third_party(package := importing_package()):
+            self.packages_with_effects.add(package)
+
+    def take_wanted_threads(self) -> list[WaitingThread]:
+        """A Timer that has been cancelled is not wanted any more."""
+        threads, self.waiting_threads = self.waiting_threads, []
+        timer: Any = getattr(sys.modules.get("threading"), "Timer", ())
+        wanted = [each for each in threads if not (isinstance(each.thread, timer) and each.thread.finished.is_set())]
+        self.packages_with_effects.update(filter(_is_third_party, (each.package for each in wanted)))
+        return wanted
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None) -> ModuleSpec | None:
         if name in self.known:

@@ -1,25 +1,25 @@
 """Finds the variables of modules through which agents, or the lives of one agent, share state that real processes would not.
 
 The user's modules are compared before and after steps. That is slow, so after the first steps only a sample of them is inspected,
-and a change in another step has an unknown author. Installed packages are compared only at restarts and between executions.
+and a change in another step has an unknown author. Installed packages are compared only between executions and at the end.
 
 Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
-variable has changed. State in closures and in compiled objects is not seen.
+variable has changed. State in compiled objects is not seen, and that in closures and caches only for installed packages.
 
 A life of an agent lasts until it restarts without its state. A variable of the user's modules or classes counts as shared if two
-agents or lives have changed it, or if one has while its protocol has others that could read it. That is a note. It is a warning for
-a container in the body of a protocol's class, such as `log = []`, that several agents change and that the code reaches only through
-`self`. A variable of an installed package counts if it has changed, and several processes of applications name that package.
+agents or lives have changed it, or if one has while its protocol has others that could read it. That fails the run. A variable of
+an installed package gets a note if it has changed, and several processes of applications have had to share that package.
 
-A long run gives only a note if the inspected steps show no two authors. The search can also miss a change that is deeply nested, in
-the middle of a large container, or soon undone.
+The search can miss a change that is deeply nested, in the middle of a large container, or soon undone.
 """
 
 import collections
+import contextlib
+import functools
 import itertools
 import sys
 import types
-from typing import Any, Iterable, NamedTuple
+from typing import Any, Callable, Iterable, NamedTuple
 
 from .._native import PACKAGE, native
 from ._source_facts import facts
@@ -34,6 +34,8 @@ _NEVER = 1 << 62
 _PLAIN = {int, str, bytes, bool, type(None)}
 _CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type, classmethod, staticmethod, property)
 _HIDDEN = ("__", "_conclave", "_abc_", "_value2member_map_")  # a Flag caches its combinations
+_WITHIN = "()"  # ends the name of the state within a function
+_CACHED_FUNCTION = type(functools.cache(id))
 _SEQUENCES = (list, tuple, collections.deque, set, bytearray)
 
 
@@ -52,9 +54,12 @@ class _Layout:
         self.plain: list[tuple[str, int]] = []
         self.data: list[tuple[str, int]] = []
         self.classes: list[tuple[str, int]] = []
+        self.functions: list[tuple[str, int]] = []
         for at, (name, cls) in enumerate(zip(names, types_of_values)):
             if name.startswith(_HIDDEN):
                 continue
+            if cls in (types.FunctionType, _CACHED_FUNCTION):
+                self.functions.append((f"{prefix}.{name}{_WITHIN}", at))
             if issubclass(cls, type):
                 self.classes.append((f"{prefix}.{name}", at))
             elif not issubclass(cls, _CODE):
@@ -73,7 +78,7 @@ class _Snapshot:
         self.states: dict[str, object] = {}
         self._seen: set[int] = set()
         for module in modules:
-            self._package = module.partition(".")[0]
+            self._package, self._is_installed = module.partition(".")[0], module not in _user_modules
             self._add(module, getattr(sys.modules.get(module), "__dict__", {}), module)
 
     def changes_since(self, earlier: "_Snapshot") -> list[str]:
@@ -97,10 +102,21 @@ class _Snapshot:
             except Exception:  # an unusual class is not watched
                 pass
 
+        for name, at in layout.functions if self._is_installed else ():
+            self._seen.clear()
+            with contextlib.suppress(Exception):
+                self.states[name] = self._state_within(values[at])
+
         if module:
             for name, at in layout.classes:
                 if (members := vars(values[at])).get("__module__") == module:
                     self._add(name, members, None)
+
+    def _state_within(self, function: Any) -> object:
+        if type(function) is _CACHED_FUNCTION:
+            return function.cache_info().currsize
+        held = [*(function.__defaults__ or ()), *(cell.cell_contents for cell in function.__closure__ or ())]
+        return held and self._states(held, DEPTH_MAX)
 
     def _state(self, value: Any, depth: int) -> object:
         self.values += 1
@@ -148,6 +164,7 @@ _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
 _installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
 changed_packages: set[str] = set()  # like their changes, this outlasts an execution
+can_be_copied: Callable[[str], bool] = lambda package: False  # if so, no two processes share the package
 _is_inspecting = True  # whether the steps of this execution are inspected
 _has_inspected = False  # whether an execution of this process has been inspected
 _has_seen_change = False  # whether this process has seen a variable change
@@ -248,21 +265,19 @@ def report() -> None:
              "class is one object for all agents: create it in `__init__`")
 
     shared = [name for name, authors in _authors.items() if _is_shared(authors) and name not in mistaken]
-    of_several = [name for name in shared if len({author.agent for author in _authors[name] if author}) > 1]
-    for report_as, names in ((note, of_several), (remark, [name for name in shared if name not in of_several])):
-        if names:
-            report_as("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart "
-                      "resets, unlike the memory of a process: keep such state in the agent, or run the code as a "
-                      "`python_application`")
+    if shared:
+        note("shared_variable", f"agents have changed {_listed(shared)}, which all agents share and which no restart resets, "
+             "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
 
     changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():
-        if _applications[package := module.partition(".")[0]] > 1 and native.gives_advice():
-            changed[package] += _Snapshot([module]).changes_since(earlier)
+        if _applications[package := module.partition(".")[0]] > 1 and native.gives_advice() and not can_be_copied(package):
+            changed[package] += [name for name in _Snapshot([module]).changes_since(earlier) if not name.endswith(_WITHIN)]
     for package, names in changed.items():
         if names:
-            remark("shared_library", f"several applications have shared the installed package `{package}`, and have changed "
-                   f"{_listed(names)}: if that is more than a cache, add `fresh: [{package}]`")
+            remark("shared_library", f"several applications have changed {_listed(names)}, and they share the installed package "
+                   f"`{package}`, because a compiled module cannot be loaded twice: if that is more than a cache, try "
+                   f"`fresh: [{package}]`")
 
 
 def _is_meant_for_instances(name: str, authors: set[_Life | None]) -> bool:

@@ -24,11 +24,12 @@ from ._audit_listeners import listen
 # A time this close to `st_ctime` is the kernel's. Simulated times are decades earlier.
 _REAL_WITHIN_NS = 24 * 3600 * 10**9
 _current: "FileTimes | None" = None
+_is_stamping = False
 
 
 def is_stamping() -> bool:
-    """Within the step of an application: whether this module is setting the time of a file."""
-    return _current is None
+    """Whether this module is setting the time of a file."""
+    return _is_stamping
 
 
 def _is_real(time_ns: int, status: os.stat_result) -> bool:
@@ -116,8 +117,8 @@ class FileTimes:
 
     def _stamp(self, file: str | int, is_link: bool = False) -> bool:
         """Returns False for a file that a symbolic link places outside the folder."""
-        global _current
-        outer, _current = _current, None
+        global _current, _is_stamping
+        outer, _current, _is_stamping = _current, None, True
         try:
             if isinstance(file, str):
                 resolved = os.path.realpath(os.path.dirname(file) if is_link else file)
@@ -127,7 +128,7 @@ class FileTimes:
                 posix.utime(file, ns=(self._now_ns, self._now_ns), follow_symlinks=not is_link)
             return True
         finally:
-            _current = outer
+            _current, _is_stamping = outer, False
 
 
 class _Stat:

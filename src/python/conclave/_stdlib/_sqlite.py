@@ -16,7 +16,7 @@ from .._native import native
 from ._audit_listeners import listen
 from ._differences import note_difference
 from ._sqlite_commits import Commits, commits_of
-from ._sqlite_files import audit_opened_file
+from ._sqlite_files import audit_opened_file, own_database
 from ._sqlite_locks import BUSY, pragma_in, query, would_wait
 
 RETRY_SECONDS = (0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1)  # between attempts to get a lock; the last one repeats
@@ -213,6 +213,7 @@ def _connect(database: Any, *arguments: Any, **options: Any) -> Any:
     options |= dict(zip(names, arguments))
     timeout, factory = options.pop("timeout", 5.0), _mixed(_Connection, options.pop("factory", sqlite3.Connection))
 
+    database = own_database(database)
     connection = _real_connect(database, timeout=0 if isinstance(factory, type) else timeout, factory=factory, **options)
     _replace_functions(connection)
     if isinstance(connection, _Connection):

@@ -1,16 +1,39 @@
-"""ATTACH and VACUUM INTO open a database without an audit event, on which the protection of the user's files depends."""
+"""Keeps the databases of an application its own.
+
+ATTACH and VACUUM INTO open a database without an audit event, on which the protection of the user's files depends.
+"""
 
 import contextlib
+import os
 import re
 import sqlite3
 import sys
 from typing import Any
+from urllib.parse import quote
 
+from .._interpreter import _open_files
 from ._sqlite_locks import COMMENTS
 
 # The rest of the statement is an expression for the file, which ATTACH follows with `AS name`. Both can follow SELECT.
 _OPENING = re.compile(rf"{COMMENTS}(?:attach\b(?:{COMMENTS}database\b)?|vacuum\b.*?\binto\b)", re.IGNORECASE | re.DOTALL)
 _BEFORE_PARAMETER = re.compile(r"\bas(?=\s*[?:@$]\w*[\s;]*\Z)", re.IGNORECASE)
+
+
+def own_database(given: Any) -> Any:
+    """The argument of connect() that an application must use. All connections of the interpreter would share a named memory."""
+    access = _open_files.application
+    if not (access and isinstance(given, (str, bytes, os.PathLike))):
+        return given
+
+    text, (file, writes) = os.fsdecode(given), _open_files.database_file(given)
+    is_uri, (name, mark, query) = text.startswith("file:"), text.removeprefix("file:").partition("?")
+    if is_uri and "vfs=memdb" in query:
+        return f"file:{name}-{os.getpid()}?{query}"
+    if is_uri and not file:
+        return f"file:{name}-{os.getpid()}?{query}&mode=memory" if name and "cache=shared" in query else given
+
+    copy = access.copy_of(file, None, writes)
+    return given if not copy else f"file:{quote(os.fsencode(copy))}{mark}{query}" if is_uri else copy
 
 
 def audit_opened_file(connection: Any, sql: object, parameters: Any = ()) -> None:

@@ -5,6 +5,7 @@ import threading
 import time
 from typing import Any
 
+from .._interpreter._imports import WaitingThread, finder, importing_package
 from .._loop import _threads
 from .._native import native
 
@@ -82,7 +83,12 @@ def _mark_started(thread: _threads.Thread) -> None:
 
 
 def _start(described: Any) -> None:
-    """The new thread runs first, until it waits."""
+    """The new thread runs first, until it waits. A thread of an installed module waits for the end of the import."""
+    if package := importing_package():
+        finder.waiting_threads.append(WaitingThread(package, described))
+        described._conclave_ended = threading.Event()
+        return
+
     loop = _threads.agent_loop()
     if not native.in_run():
         raise RuntimeError("a thread that starts during an import belongs to no agent: start it in a handler")
@@ -111,6 +117,12 @@ def _start(described: Any) -> None:
 def _join(described: Any, timeout: float | None = None) -> None:
     if not hasattr(described, "_conclave_ended") or described is _current_thread():
         raise RuntimeError("join() needs another thread that has been started")
+
+    if not described._started.is_set():  # it has been started during an import, which cannot wait
+        if waiting := [each for each in finder.waiting_threads if each.thread is described]:
+            finder.waiting_threads.remove(waiting[0])
+            described.run()
+        described._conclave_ended.set()
     described._conclave_ended.wait(timeout)
 
 

@@ -11,12 +11,13 @@ void CallFilter::add(const char* call, std::optional<scmp_arg_cmp> condition) {
   if (error != 0) has_all_rules_ = false;
 }
 
-bool CallFilter::load() {
+bool CallFilter::load(Threads threads) {
   // The defaults would kill an external program of another architecture, and slow down speculative execution.
   seccomp_attr_set(context_.get(), SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_ALLOW);
   seccomp_attr_set(context_.get(), SCMP_FLTATR_CTL_SSB, 1);
 
-  return has_all_rules_ && seccomp_attr_set(context_.get(), SCMP_FLTATR_CTL_TSYNC, 1) == 0 &&
+  return has_all_rules_ &&
+         seccomp_attr_set(context_.get(), SCMP_FLTATR_CTL_TSYNC, threads == Threads::all ? 1 : 0) == 0 &&
          seccomp_load(context_.get()) == 0;
 }
 

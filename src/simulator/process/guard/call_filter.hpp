@@ -16,8 +16,9 @@ class CallFilter {
 
   /// Has no effect if this architecture lacks the call.
   void add(const char* call, std::optional<scmp_arg_cmp> condition = std::nullopt);
-  /// Applies the filter to all threads. Returns false if the kernel does not support it.
-  bool load();
+  enum class Threads : std::uint8_t { all, caller };
+  /// Later threads and processes inherit the filter. Returns false if the kernel does not support it.
+  bool load(Threads threads);
   /// The descriptor that receives the calls with SCMP_ACT_NOTIFY. Requires a loaded filter.
   int listener() const { return seccomp_notify_fd(context_.get()); }
 

@@ -39,6 +39,10 @@ bool set_guarded_step(bool is_in_step) {
   return std::exchange(guard_state.rules.is_in_step, is_in_step);
 }
 
+bool set_guarded_import(bool is_importing) {
+  return std::exchange(guard_state.rules.is_importing, is_importing);
+}
+
 void set_guard_refuses_changes(bool refuses) {
   guard_state.rules.refuses_changes = refuses;
 }

@@ -1,8 +1,9 @@
-// Keeps the compiled code of applications from changing real files, using real sockets and starting programs.
+// Keeps the compiled code of applications from changing real files, using real sockets and starting programs, and
+// records its syncs (synced_copies.hpp).
 //
 // The kernel holds each such system call (seccomp), and a supervisor decides it by the present state of the caller. A
 // restriction such as Landlock's could not be lifted for the results that the same thread writes, and would not tell
-// the path. This guards against accidents, and is no sandbox.
+// the path, so it is only the fallback (confinement.hpp). This guards against accidents, and is no sandbox.
 //
 // Descendants of the process inherit the filter and use the same supervisor, which lets every call of the simulator and
 // of external programs pass.
@@ -15,11 +16,14 @@
 namespace conclave {
 
 /// Begins an execution whose applications may change `own_folder`, which is absolute and has no links. Returns false if
-/// this system cannot guard the process. From then on, all threads but the main one are always guarded.
+/// this system cannot guard the process. From then on, all later threads are always guarded.
 bool begin_call_guard(std::string_view own_folder);
 
 /// The main thread is guarded while `is_in_step`. Returns the previous value.
 bool set_guarded_step(bool is_in_step);
+/// The import of an installed package may probe the machine, so only its files are guarded, and those of the programs
+/// that it starts. Returns the previous value.
+bool set_guarded_import(bool is_importing);
 /// Unless changes outside the folder are refused, they are only reported.
 void set_guard_refuses_changes(bool refuses);
 

@@ -8,7 +8,11 @@
 
 #include <cerrno>
 #include <cstdint>
+#include <future>
+#include <semaphore>
+#include <vector>
 
+#include "simulator/process/guard/background_thread.hpp"
 #include "simulator/process/guard/call_filter.hpp"
 
 namespace conclave {
@@ -31,19 +35,26 @@ void grant_below(int ruleset, const char* path, std::uint64_t rights) {
   ::close(rule.parent_fd);
 }
 
-void confine_files(const std::filesystem::path& folder) {
+long landlock_version() {
+  return ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
+}
+
+/// Returns false if the kernel has not restricted the thread.
+bool confine_files(const std::vector<std::filesystem::path>& folders) {
   // Version 1 forbids every move between two folders.
-  const long version = ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
-  if (version < 2) return;
+  const long version = landlock_version();
+  if (version < 2) return false;
 
   const landlock_ruleset_attr handled{.handled_access_fs = kRightsToChange | (version > 2 ? kRightToTruncate : 0)};
   const auto ruleset = static_cast<int>(::syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0));
-  grant_below(ruleset, folder.c_str(), handled.handled_access_fs);
+  for (const std::filesystem::path& folder : folders) grant_below(ruleset, folder.c_str(), handled.handled_access_fs);
+  grant_below(ruleset, "/dev/shm", handled.handled_access_fs);  // it holds the semaphores of the C library
   grant_below(ruleset, "/dev/null", LANDLOCK_ACCESS_FS_WRITE_FILE);
 
   ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  ::syscall(SYS_landlock_restrict_self, ruleset, 0);
+  const bool is_confined = ::syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
   ::close(ruleset);
+  return is_confined;
 }
 
 void confine_sockets() {
@@ -52,14 +63,73 @@ void confine_sockets() {
   filter.add("connect");
   filter.add("listen");
   filter.add("sendto", scmp_arg_cmp{kAddressArgument, SCMP_CMP_NE, 0, 0});
-  filter.load();
+  filter.load(CallFilter::Threads::all);
 }
+
+/// A thread from before the confinement of the main thread, which works while that one waits.
+class UnconfinedThread {
+ public:
+  UnconfinedThread() {
+    start_background_thread([this] { serve(); });
+  }
+
+  /// A fork has no copy of the thread.
+  bool exists() const { return process_ == ::getpid(); }
+
+  void run(const std::function<void()>& work) {
+    task_ = std::packaged_task<void()>(work);
+    std::future<void> result = task_.get_future();
+    begun_.release();
+    ended_.acquire();
+    result.get();
+  }
+
+ private:
+  [[noreturn]] void serve() {
+    for (;;) {
+      begun_.acquire();
+      task_();
+      ended_.release();
+    }
+  }
+
+  const pid_t process_ = ::getpid();
+  std::packaged_task<void()> task_;
+  std::binary_semaphore begun_{0}, ended_{0};
+};
+
+UnconfinedThread* unconfined_thread = nullptr;  // It is never destroyed, because its thread never ends.
+std::filesystem::path folder_of_results;
 
 }  // namespace
 
 void confine_process(const std::filesystem::path& folder) {
-  confine_files(folder);
+  confine_files({folder});
   confine_sockets();
+}
+
+bool can_confine_thread() {
+  return landlock_version() >= 3;  // Earlier versions allow truncate().
+}
+
+bool confine_thread(const std::filesystem::path& folder) {
+  if (::gettid() != ::getpid()) return confine_files({folder});
+  if (unconfined_thread) return true;
+
+  unconfined_thread = new UnconfinedThread();
+  return confine_files({folder, folder_of_results});
+}
+
+void spare_from_confinement(const std::filesystem::path& results) {
+  folder_of_results = results;
+}
+
+void run_unconfined(const std::function<void()>& work) {
+  if (unconfined_thread && unconfined_thread->exists()) {
+    unconfined_thread->run(work);
+  } else {
+    work();
+  }
 }
 
 }  // namespace conclave

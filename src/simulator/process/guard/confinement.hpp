@@ -1,4 +1,5 @@
-// A restriction of the whole process, for one that only repeats the run of a stored folder.
+// Restrictions that cannot be lifted: of a process that only repeats the run of a stored folder, and of applications
+// with compiled packages on a system without the supervisor (call_guard.hpp).
 //
 // Python code in a repetition gets a PermissionError if it writes outside an application's own folders or the temporary
 // folder, or if the user's modules start a program or use the network. Opening a SQLite file counts as writing, unless
@@ -6,11 +7,23 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 
 namespace conclave {
 
-/// From now on, the calling thread and its descendants can change files only below `folder` (Landlock, from Linux 5.19
-/// on), and can neither connect, listen nor send a datagram (seccomp). Each part is left out if the kernel lacks it.
+/// From now on, the calling thread and its descendants can change files only below `folder` and /dev/shm (Landlock,
+/// from Linux 5.19 on), and can neither connect, listen nor send a datagram (seccomp). Each part is left out if the
+/// kernel lacks it.
 void confine_process(const std::filesystem::path& folder);
+
+/// Whether confine_thread() protects the content of every file (Landlock, from Linux 6.2 on).
+bool can_confine_thread();
+/// Restricts only the files, and returns false if that has failed. The main thread is confined only once. It can also
+/// still write below the folder that spare_from_confinement() has named last.
+bool confine_thread(const std::filesystem::path& folder);
+void spare_from_confinement(const std::filesystem::path& results);
+/// Does the work with the rights that the main thread of this process had before confine_thread(), and rethrows its
+/// exception.
+void run_unconfined(const std::function<void()>& work);
 
 }  // namespace conclave

@@ -21,6 +21,7 @@ struct GuardState {
   struct Rules {
     std::uint64_t mark = 0;  ///< kMark, which tells the state from the memory of another program
     bool is_in_step = false;
+    bool is_importing = false;
     bool refuses_changes = true;
     std::uint64_t findings_made = 0;   ///< only the supervisor writes it
     std::uint64_t findings_taken = 0;  ///< only the process writes it

@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <sys/un.h>
@@ -11,6 +12,7 @@
 #include <array>
 #include <climits>
 #include <cstring>
+#include <fstream>
 #include <string_view>
 
 namespace conclave {
@@ -130,6 +132,7 @@ void add_leaving_calls(CallFilter& filter) {
   }
 
   for (const char* call : {"connect", "bind", "listen", "sendmsg", "sendmmsg", "execve"}) filter.add(call);
+  for (const char* call : {"fsync", "fdatasync", "msync", "sync", "syncfs"}) filter.add(call);
   filter.add("sendto", scmp_arg_cmp{kAddressOfSendto, SCMP_CMP_NE, 0, 0});
 }
 
@@ -152,10 +155,7 @@ bool HeldCall::write(std::uint64_t address, const void* from, std::size_t bytes)
 std::filesystem::path HeldCall::absolute(int folder, const std::filesystem::path& path) const {
   if (path.empty() || path.is_absolute()) return path;
 
-  const std::string link =
-      folder == AT_FDCWD ? fmt::format("/proc/{}/cwd", thread()) : fmt::format("/proc/{}/fd/{}", thread(), folder);
-  std::error_code failed;
-  const std::filesystem::path base = std::filesystem::read_symlink(link, failed);
+  const std::filesystem::path base = file_of_descriptor(folder);
   return base.is_absolute() ? base / path : std::filesystem::path();
 }
 
@@ -189,6 +189,64 @@ std::optional<std::string> HeldCall::outside_contact() const {
   msghdr message{};
   if (!(is("sendmsg") || is("sendmmsg")) || !read(argument(1), &message, sizeof message)) return std::nullopt;
   return contact("sent a real datagram to", reinterpret_cast<std::uintptr_t>(message.msg_name), message.msg_namelen);
+}
+
+std::vector<std::filesystem::path> HeldCall::synced_files() const {
+  if (is("msync") && (argument(2) & MS_SYNC) != 0) return mapped_files(argument(0), argument(1));
+  if (is("sync") || is("syncfs")) return {file_of_descriptor(AT_FDCWD)};
+  if (!is("fsync") && !is("fdatasync")) return {};
+
+  std::error_code ignored;
+  const std::filesystem::path file = file_of_descriptor(static_cast<int>(argument(0)));
+  if (!std::filesystem::is_regular_file(file, ignored)) return {};
+  return {file};
+}
+
+std::filesystem::path HeldCall::file_opened_for_synced_writes() const {
+  std::uint64_t flags = 0;
+  if (is("open")) flags = argument(1);
+  if (is("openat")) flags = argument(2);
+  if (is("openat2")) read(argument(2), &flags, sizeof flags);
+  if ((flags & O_DSYNC) == 0) return {};
+
+  const std::vector<PathChange> opened = changes();
+  return opened.empty() ? std::filesystem::path() : opened.front().path;
+}
+
+std::filesystem::path HeldCall::removed_entry() const {
+  const bool removes = is("unlink") || is("unlinkat");
+  const bool replaces = is("rename") || is("renameat") || (is("renameat2") && argument(4) == 0);
+  const std::vector<PathChange> paths = removes || replaces ? changes() : std::vector<PathChange>();
+  if (paths.size() != (replaces ? 2U : 1U)) return {};
+  if (removes) return paths.front().path;
+
+  std::error_code ignored;
+  const std::filesystem::file_status source = std::filesystem::symlink_status(paths.front().path, ignored);
+  const bool moves_file = std::filesystem::exists(source) && !std::filesystem::is_directory(source) &&
+                          !std::filesystem::equivalent(paths.front().path, paths.back().path, ignored);
+  return moves_file ? paths.back().path : std::filesystem::path();
+}
+
+std::filesystem::path HeldCall::file_of_descriptor(int descriptor) const {
+  const std::string link = descriptor == AT_FDCWD ? fmt::format("/proc/{}/cwd", thread())
+                                                  : fmt::format("/proc/{}/fd/{}", thread(), descriptor);
+  std::error_code failed;
+  return std::filesystem::read_symlink(link, failed);
+}
+
+std::vector<std::filesystem::path> HeldCall::mapped_files(std::uint64_t address, std::uint64_t bytes) const {
+  constexpr int kHexadecimal = 16;
+  std::vector<std::filesystem::path> files;
+  std::ifstream mappings(fmt::format("/proc/{}/maps", thread()));
+
+  // A line begins with the range `START-END`, and ends with the path if the mapping has a file.
+  for (std::string line; std::getline(mappings, line);) {
+    const std::uint64_t start = std::stoull(line, nullptr, kHexadecimal);
+    const std::uint64_t end = std::stoull(line.substr(line.find('-') + 1), nullptr, kHexadecimal);
+    const std::size_t path = line.find('/');
+    if (start < address + bytes && address < end && path != std::string::npos) files.emplace_back(line.substr(path));
+  }
+  return files;
 }
 
 std::string HeldCall::text_at(std::uint64_t address) const {

@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-/// Adds the calls that change a file by its path, address a socket or start a program.
+/// Adds the calls that change a file by its path, sync one, address a socket or start a program.
 void add_leaving_calls(CallFilter& filter);
 
 /// Borrows the notification. Its thread can be one of a descendant process.
@@ -38,7 +38,16 @@ class HeldCall {
   /// the kernel and of the system's list of users are harmless.
   std::optional<std::string> outside_contact() const;
 
+  /// The files that the call syncs. A folder stands for the whole file system.
+  std::vector<std::filesystem::path> synced_files() const;
+  /// The file that the call opens with O_SYNC or O_DSYNC, or an empty path.
+  std::filesystem::path file_opened_for_synced_writes() const;
+  /// The entry that the call removes, or replaces by another file, or an empty path.
+  std::filesystem::path removed_entry() const;
+
  private:
+  std::filesystem::path file_of_descriptor(int descriptor) const;
+  std::vector<std::filesystem::path> mapped_files(std::uint64_t address, std::uint64_t bytes) const;
   std::string text_at(std::uint64_t address) const;
   std::optional<std::string> contact(const char* action, std::uint64_t address, std::uint64_t bytes) const;
 

@@ -3,27 +3,44 @@
 #include <fcntl.h>
 #include <linux/seccomp.h>
 #include <sys/ioctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
-#include <csignal>
 #include <cstddef>
 #include <future>
 #include <set>
-#include <thread>
+#include <string>
+#include <vector>
 
+#include "simulator/process/guard/background_thread.hpp"
 #include "simulator/process/guard/guard_state.hpp"
 #include "simulator/process/guard/held_call.hpp"
+#include "simulator/process/guard/synced_copies.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// The level of libseccomp from which a filter for all threads can have a listener.
+/// The level of libseccomp from which a listener can let a call continue.
 constexpr unsigned kSeccompLevelWithListener = 6;
 /// From Linux 6.6 on, these let the caller and the supervisor take turns on one core. Older headers lack them.
 constexpr unsigned long kSetListenerFlags = SECCOMP_IOW(4, std::uint64_t);
 constexpr unsigned long kWakeOnSameCore = 1;
+/// The flag of close_range() that first gives the thread its own table of descriptors.
+constexpr unsigned kUnshareDescriptors = 2;
+/// Linux ignores RLIMIT_LOCKS, and programs inherit it. From this value on, it numbers the folder of an import.
+constexpr rlim_t kFirstImportMark = 0x636f'6e00'0000;
+
+/// The files that the supervisor opens must not take the number that Python predicts for its next descriptor, and
+/// closing them must not release the locks of the process.
+void keep_only_descriptor(int kept) {
+  const auto number = static_cast<unsigned>(kept);
+  if (::syscall(SYS_close_range, number + 1, ~0U, kUnshareDescriptors) == 0 && number > 0)
+    ::syscall(SYS_close_range, 0U, number - 1, 0U);
+}
 
 const char* words_for_change(PathChange::Kind kind) {
   if (kind == PathChange::Kind::create) return "created";
@@ -36,13 +53,13 @@ struct GuardedProcess {
   GuardState::Rules rules;
 };
 
-/// It opens no file, because Python predicts the number of the next descriptor.
 class Supervisor {
  public:
   explicit Supervisor(const std::filesystem::path& temporary_folder)
       : rule_({temporary_folder, "/tmp", "/var/tmp", "/dev/shm"}) {}
 
   void serve(int listener) {
+    keep_only_descriptor(listener);
     ::ioctl(listener, kSetListenerFlags, kWakeOnSameCore);
     for (;;) {
       seccomp_notif notification{};
@@ -86,13 +103,15 @@ class Supervisor {
 
   bool refuses(const HeldCall& call) {
     const std::optional<GuardedProcess> process = process_of(call);
-    if (!process) return false;
+    if (!process) return refuses_program(call);
 
     // A run with Python has one thread, so any other belongs to a library, and can act at any time.
     const bool is_main_thread = ::tgkill(call.thread(), call.thread(), 0) == 0;
     if (is_main_thread && !process->rules.is_in_step) return false;
 
-    if (const std::optional<std::string> contact = call.outside_contact()) {
+    if (process->rules.is_importing) {
+      if (call.is("execve") && process->rules.refuses_changes) mark_program(call, process->rules.own_folder.data());
+    } else if (const std::optional<std::string> contact = call.outside_contact()) {
       report(call, *process, true, *contact, {});
       return true;
     }
@@ -103,7 +122,34 @@ class Supervisor {
       report(call, *process, process->rules.refuses_changes, words_for_change(change.kind), target->native());
       return process->rules.refuses_changes;
     }
+
+    record_syncs(call, process->rules.own_folder.data());
     return false;
+  }
+
+  void mark_program(const HeldCall& call, std::string_view own_folder) {
+    if (import_folders_.empty() || import_folders_.back() != own_folder) import_folders_.emplace_back(own_folder);
+    const rlim_t number = kFirstImportMark + import_folders_.size() - 1;
+    const rlimit mark{number, number};
+    ::prlimit(call.thread(), RLIMIT_LOCKS, &mark, nullptr);
+  }
+
+  /// Of the external programs, only those that an import has started are guarded.
+  bool refuses_program(const HeldCall& call) {
+    rlimit mark{};
+    if (import_folders_.empty() || ::prlimit(call.thread(), RLIMIT_LOCKS, nullptr, &mark) != 0) return false;
+    if (mark.rlim_cur < kFirstImportMark || mark.rlim_cur - kFirstImportMark >= import_folders_.size()) return false;
+
+    const std::string& own_folder = import_folders_[mark.rlim_cur - kFirstImportMark];
+    return std::ranges::any_of(
+        call.changes(), [&](const PathChange& change) { return rule_.outside_target(change, own_folder).has_value(); });
+  }
+
+  static void record_syncs(const HeldCall& call, const std::filesystem::path& own_folder) {
+    const SyncedCopies copies(own_folder);
+    for (const std::filesystem::path& file : call.synced_files()) copies.note_sync(file);
+    copies.note_removal(call.removed_entry());
+    copies.note_synced_writes(call.file_opened_for_synced_writes());
   }
 
   static void report(const HeldCall& call, const GuardedProcess& process, bool is_refused, std::string_view action,
@@ -125,6 +171,7 @@ class Supervisor {
   ChangeRule rule_;
   /// Forked processes have the same address. A process that has loaded the program again has another one.
   std::set<std::uint64_t> state_addresses_;
+  std::vector<std::string> import_folders_;
 };
 
 }  // namespace
@@ -139,18 +186,12 @@ void start_supervisor() {
     if (const int descriptor = loaded.get(); descriptor >= 0) supervisor.serve(descriptor);
   };
 
-  // The thread exists before the filter, whose calls need it to return. It inherits a mask that leaves all
-  // signals to the main thread.
-  sigset_t all{};
-  sigset_t before{};
-  ::sigfillset(&all);
-  ::pthread_sigmask(SIG_SETMASK, &all, &before);
-  std::thread(std::move(serve)).detach();
-  ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  // The thread exists before the filter, so that its own calls are not held.
+  start_background_thread(std::move(serve));
 
   CallFilter filter(SCMP_ACT_NOTIFY);
   add_leaving_calls(filter);
-  listener.set_value(filter.load() ? filter.listener() : -1);
+  listener.set_value(filter.load(CallFilter::Threads::caller) ? filter.listener() : -1);
 }
 
 }  // namespace conclave

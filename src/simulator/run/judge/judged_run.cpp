@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "simulator/engine/queues/message_priorities.hpp"
+#include "simulator/process/guard/confinement.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/run/causes/cause_tester.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
@@ -69,9 +70,18 @@ Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, co
   return report;
 }
 
+/// The guard of applications can confine this thread during the run, and the folder's parent is then out of its reach.
+std::shared_ptr<RunFolder> make_run_folder(const Recording& recording) {
+  const auto destroy = [](RunFolder* made) { run_unconfined([made] { delete made; }); };
+  std::shared_ptr<RunFolder> folder(new RunFolder(recording.folder, &interrupt_asked, recording.origin), destroy);
+  spare_from_confinement(folder->path());
+  return folder;
+}
+
 Report record_into(PreparedRun& run, const Recording& recording, RunOptions options, ResultDetail& detail) {
   const Scenario& scenario = run.scenario();
-  RunFolder folder(recording.folder, &interrupt_asked, recording.origin);
+  const std::shared_ptr<RunFolder> owned_folder = make_run_folder(recording);
+  RunFolder& folder = *owned_folder;
   // It is filled when the run is judged, and written with its results.
   ApplicationOutputs application_outputs(recording.copies_data);
   std::optional<TraceRecorder> trace;
@@ -118,9 +128,11 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
   report.provenance = write_inputs(scenario, resolved, folder, recording.copies_data, report.amendments);
   const nlohmann::ordered_json kept_outputs = write_kept_outputs(folder.path(), report.amendments);
   write_results(report, folder_only_results(report, run, kept_outputs, slowest), folder);
-  folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
+  run_unconfined([&] {
+    folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
+    if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());
+  });
   report.provenance.folder = folder.target().string();
-  if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());
   return report;
 }
 

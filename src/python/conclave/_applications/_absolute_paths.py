@@ -1,0 +1,128 @@
+"""Sends the changes that Python code makes through real paths, such as /tmp/shop.log, to the agent's mirror.
+
+An audit hook cannot replace a path, so the functions themselves are replaced. A path that reaches the kernel by another way is
+refused (_file_access.py). A real path is read in the mirror only if the agent has changed it, an entry of it or a folder above it.
+"""
+
+import builtins
+import functools
+import io
+import os
+import posix
+import sys
+import types
+from typing import Any, Callable, NamedTuple
+
+from .._interpreter import _open_files
+from .._interpreter._path_changes import WRITING_FLAGS
+
+
+class _Path(NamedTuple):
+    """An argument of a function of `os`."""
+    changes: bool
+    keyword: str = "path"
+    position: int = 0
+    folder: str = "dir_fd"  # the keyword of the descriptor to which it is relative
+
+
+_READ, _CHANGED = [_Path(False)], [_Path(True)]
+_MOVED = [_Path(True, "src", 0, "src_dir_fd"), _Path(True, "dst", 1, "dst_dir_fd")]
+_PATHS = {
+    **dict.fromkeys(("stat", "lstat", "access", "listdir", "scandir", "readlink", "chdir", "statvfs", "getxattr", "listxattr"),
+                    _READ),
+    **dict.fromkeys(("rmdir", "remove", "unlink", "truncate", "chmod", "chown", "lchown", "utime", "mkfifo", "mknod", "setxattr",
+                     "removexattr"), _CHANGED),
+    **dict.fromkeys(("rename", "replace", "link"), _MOVED),
+    "symlink": [_Path(True, "dst", 1)],
+}
+# These modules keep some of the functions in variables, in classes or as the defaults of parameters.
+_KEEPING_MODULES = ("tempfile", "pathlib", "glob", "shutil", "tarfile", "bz2", "tokenize")
+
+
+def install() -> None:
+    """The functions are replaced for good, because a shared package can keep them from its import."""
+    redirections: dict[str, Callable[..., Any]] = {name: functools.partial(_call, paths) for name, paths in _PATHS.items()}
+    redirections |= {"open": _open_descriptor, "mkdir": _make_folder}
+
+    replaced = {id(original := getattr(os, name)): _replace(os, name, original, each) for name, each in redirections.items()}
+    replaced[id(io.open)] = builtins.open = _replace(io, "open", io.open, _open_file)
+    for name in ("stat", "listdir"):  # for importlib
+        _replace(posix, name, getattr(posix, name), redirections[name])
+
+    for name in _KEEPING_MODULES:
+        if name in sys.modules:
+            _replace_kept_functions(sys.modules[name], replaced)
+
+
+def _replace(module: Any, name: str, original: Callable[..., Any], redirection: Callable[..., Any]) -> Any:
+    only_reads = _PATHS.get(name) is _READ
+
+    @functools.wraps(original)
+    def chosen(*arguments: Any, **options: Any) -> Any:
+        access = _open_files.application
+        if access is None or _open_files.is_copying or not access.protects or (only_reads and not access.mirror.has_diverted):
+            return original(*arguments, **options)
+        return redirection(original, *arguments, **options)
+
+    unbound = staticmethod(chosen)  # like a built-in function, it must not become a method of a class that keeps it
+    setattr(module, name, unbound)
+    for supporting in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks, os.supports_effective_ids):
+        if original in supporting:
+            supporting.add(unbound)
+    return unbound
+
+
+def _replace_kept_functions(owner: Any, replaced: dict[int, Any]) -> None:
+    for name, value in list(vars(owner).items()):
+        if replacement := replaced.get(id(value)) or replaced.get(id(value.__func__) if type(value) is staticmethod else 0):
+            setattr(owner, name, replacement)
+        elif isinstance(value, types.FunctionType) and value.__defaults__:
+            value.__defaults__ = tuple(replaced.get(id(each), each) for each in value.__defaults__)
+        elif isinstance(value, type) and isinstance(owner, types.ModuleType) and value.__module__ == owner.__name__:
+            _replace_kept_functions(value, replaced)
+
+
+def _call(paths: list[_Path], original: Callable[..., Any], /, *given: Any, **options: Any) -> Any:
+    """An exception names the paths that the program has given."""
+    arguments, shown = list(given), {}
+    for path in paths:
+        is_positional = path.position < len(arguments)
+        name = arguments[path.position] if is_positional else options.get(path.keyword)
+        if not (copy := _open_files.application.copy_of(name, options.get(path.folder), path.changes)):
+            continue
+
+        argument = os.fsencode(copy) if isinstance(name, bytes) else copy
+        shown[argument] = os.fspath(name)
+        if is_positional:
+            arguments[path.position] = argument
+        else:
+            options[path.keyword] = argument
+
+    try:
+        return original(*arguments, **options)
+    except OSError as error:
+        for attribute in ("filename", "filename2"):
+            if shown and getattr(error, attribute) in shown:
+                setattr(error, attribute, shown[getattr(error, attribute)])
+        raise
+
+
+def _make_folder(original: Callable[..., Any], /, path: Any, *arguments: Any, **options: Any) -> Any:
+    is_new = options.get("dir_fd") is not None or not os.path.lexists(path)
+    return _call([_Path(is_new)], original, path, *arguments, **options)
+
+
+def _open_descriptor(original: Callable[..., Any], /, path: Any, flags: int, *arguments: Any, **options: Any) -> Any:
+    writes = bool(flags & WRITING_FLAGS) and flags & os.O_TMPFILE != os.O_TMPFILE
+    return _call([_Path(writes)], original, path, flags, *arguments, **options)
+
+
+def _open_file(original: Callable[..., Any], /, file: Any, mode: Any = "r", *arguments: Any, **options: Any) -> Any:
+    """The module `tempfile` opens a folder, with an opener that makes a file in it."""
+    writes = isinstance(mode, str) and bool(mode.strip("rbt")) and not (options.get("opener") and os.path.isdir(file))
+    opened = _call([_Path(writes)], original, file, mode, *arguments, **options)
+
+    if _open_files.application.mirror.has_diverted and not isinstance(file, int):
+        buffer = getattr(opened, "buffer", opened)
+        getattr(buffer, "raw", buffer).name = os.fspath(file)
+    return opened
