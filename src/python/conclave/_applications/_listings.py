@@ -5,6 +5,7 @@ import functools
 import os
 
 from .._native import native
+from ._root_folder import _PREFIX
 
 
 class Role(enum.IntEnum):
@@ -17,9 +18,9 @@ class Role(enum.IntEnum):
 
 @functools.cache
 def entries_of(folder: str) -> dict[str, Role]:
-    """Sorted by name, and without outputs. Empty if the folder cannot be listed."""
+    """Sorted by name, and without outputs and the temporary folders of runs. Empty if the folder cannot be listed."""
     try:
-        names = sorted(os.listdir(folder))
+        names = sorted(name for name in os.listdir(folder) if not name.startswith(_PREFIX))
     except OSError:
         return {}
     roles = {name: Role(native.role_in_folder(os.fsencode(os.path.join(folder, name)))) for name in names}
