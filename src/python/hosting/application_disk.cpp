@@ -33,7 +33,8 @@ class HostedUnsyncedFiles final : public UnsyncedFiles {
     try {
       return files_[method](arguments...);
     } catch (const Raised&) {
-      throw UserError("cannot restore the files of an application: " + take_exception_text());
+      throw UserError("cannot restore the files of an application: " +
+                      Object::own(api.PyObject_Str(take_exception().get())).as<std::string>());
     }
   }
 

@@ -155,6 +155,11 @@ class WithLandlockOnly(WithCompiledPackages, GuardTest):
         self.assertTrue((self.folder / "out/verdict.json").exists())
         self.assertEqual(["other"], os.listdir(self.environment["TMPDIR"]))
 
+    def test_a_program_can_have_many_compiled_modules(self):
+        self.run_program(OK, "import numpy, zmq, lxml.etree, lxml.objectify, yaml")
+        self.application("import numpy, zmq, lxml.etree, lxml.objectify, yaml")
+        self.command(OK, "run", "run.yaml")
+
     def test_a_power_failure_does_not_guess_what_compiled_code_has_synced(self):
         self.application("import numpy, time; numpy.save('a', numpy.arange(9)); time.sleep(2)",
                          more="faults: [{ behaviour: power_failure, agents: node, at: 1s, lasts: 1s, keeps: 0 }]")

@@ -113,11 +113,14 @@ bool can_confine_thread() {
 }
 
 bool confine_thread(const std::filesystem::path& folder) {
-  if (::gettid() != ::getpid()) return confine_files({folder});
-  if (unconfined_thread) return true;
+  // Landlock allows only 16 restrictions of one thread.
+  thread_local bool is_confined = false;
+  if (is_confined) return true;
 
-  unconfined_thread = new UnconfinedThread();
-  return confine_files({folder, folder_of_results});
+  const bool is_main_thread = ::gettid() == ::getpid();
+  if (is_main_thread && !unconfined_thread) unconfined_thread = new UnconfinedThread();
+  is_confined = confine_files({folder, is_main_thread ? folder_of_results : folder});
+  return is_confined;
 }
 
 void spare_from_confinement(const std::filesystem::path& results) {
