@@ -15,15 +15,18 @@ import itertools
 import os
 import posix
 import stat
+import sys
 from typing import Callable, Iterator, NamedTuple
 
 from .._interpreter import _open_files
+from .._interpreter._imports import finder
 from .._stdlib._determinism import START_OF_RUN
 from ._database_snapshots import LOG_SUFFIXES, DatabaseSnapshot
 from ._mirror import Mirror
 from ._whole_files import files_below, read_file, replace_file
 
 _SYNCED_COPIES, _UNSEEN_SYNCS = "synced", "unseen"
+_WRITING_MODULES = ("_ctypes", "mmap", "_dbm", "_gdbm", "readline")  # the standard library's, apart from SQLite
 
 
 class _Write(NamedTuple):
@@ -34,7 +37,7 @@ class _Write(NamedTuple):
 
 @dataclasses.dataclass
 class _File:
-    synced: bytes | str = b""  # the content, or the path of the user's file that has it
+    synced: bytes | bytearray | str = b""  # the content, or the path of the user's file that has it
     sync_number: int = -1
     writes: list[_Write] = dataclasses.field(default_factory=list)
     bytes_to_sync: int = 0
@@ -43,10 +46,39 @@ class _File:
 
     def content_after(self, writes: list[_Write]) -> bytes:
         content = bytearray(read_file(self.synced) if isinstance(self.synced, str) else self.synced)
-        for _, offset, data in writes:
-            content += bytes(max(0, offset - len(content)))
-            content[offset:None if data is None else offset + len(data)] = data or b""
+        _apply(writes, content)
         return bytes(content)
+
+    def expected_size(self) -> int | None:
+        """The size after the recorded writes, or None if the synced content has not been read."""
+        if isinstance(self.synced, str):
+            return None
+        size = len(self.synced)
+        for _, offset, data in self.writes:
+            size = offset if data is None else max(size, offset + len(data))
+        return size
+
+    def finish_sync(self, number: int, content: bytes | None) -> None:
+        """Takes the content at the beginning of the sync, or None if the recorded writes give it."""
+        if number < self.sync_number:
+            return
+        if content is None:
+            self.synced = self.synced if isinstance(self.synced, bytearray) else bytearray(self.content_after([]))
+            _apply([write for write in self.writes if write.number < number], self.synced)
+        else:
+            self.synced = content
+        self.sync_number, self.snapshot = number, None
+        self.writes = [write for write in self.writes if write.number > number]
+
+
+def _apply(writes: list[_Write], content: bytearray) -> None:
+    for _, offset, data in writes:
+        content += bytes(max(0, offset - len(content)))
+        content[offset:None if data is None else offset + len(data)] = data or b""
+
+
+def _sees_all_writes() -> bool:
+    return finder.compiled_packages <= {"greenlet"} and sys.modules.keys().isdisjoint(_WRITING_MODULES)
 
 
 class _Changed(NamedTuple):
@@ -73,6 +105,7 @@ class UnsyncedWrites:
         self._copies = os.path.join(folder, _SYNCED_COPIES)
         self._files: dict[int, _File] = {}  # by inode
         self._databases: set[str] = set()  # the paths that SQLite has opened
+        self._snapshots: dict[str, DatabaseSnapshot] = {}  # by database, the one for its current transaction
         self._opened_for_synced_writes: set[str] = set()  # by Python code
         self._numbers = itertools.count()
 
@@ -124,7 +157,7 @@ class UnsyncedWrites:
     def begin_sync(self, path: str | None) -> Sync:
         """None stands for all files. The sync does not cover the writes that other threads make before it finishes."""
         files = dict(self._all_files()) if path is None else {path: file for file in [self._file_at(path)] if file}
-        contents = {each: read_file(each) for each, file in files.items() if self.can_be_lost and not file.is_database}
+        contents = {each: self._content_for_sync(each, file) for each, file in files.items()}
 
         number, size_bytes = next(self._numbers), sum(file.bytes_to_sync for file in files.values())
         for file in files.values():
@@ -132,9 +165,7 @@ class UnsyncedWrites:
 
         def finish() -> None:
             for each, file in files.items():
-                if number > file.sync_number:
-                    file.synced, file.sync_number, file.snapshot = contents.get(each, b""), number, None
-                    file.writes = [write for write in file.writes if write.number > number]
+                file.finish_sync(number, contents[each])
         return Sync(size_bytes, finish)
 
     # For SQLite, which never really syncs in an application.
@@ -147,12 +178,14 @@ class UnsyncedWrites:
     def before_unsynced_commit(self, path: str, checkpoints_sync: bool) -> None:
         """Call it before a transaction that will not sync has written anything."""
         if file := self._database_at(path):
-            file.snapshot = file.snapshot or DatabaseSnapshot.of_files(path)
+            file.snapshot = self._snapshots[path] = file.snapshot or DatabaseSnapshot.of_files(path)
             if checkpoints_sync:
                 file.snapshot.follow_checkpoints(path)
 
     def after_commit(self, path: str, syncs: bool) -> None:
-        if (file := self._database_at(path)) and file.snapshot:
+        if (snapshot := self._snapshots.pop(path, None)) and snapshot.last_commit >= 0 and not syncs:
+            snapshot.last_commit = next(self._numbers)  # the next use of the file looks for a checkpoint
+        elif (file := self._database_at(path)) and file.snapshot:
             file.snapshot.last_commit = next(self._numbers)
             if syncs or file.snapshot.hides_checkpoints():
                 file.snapshot = None
@@ -250,6 +283,12 @@ class UnsyncedWrites:
         files = [(path, file) for path in paths.values() if (file := self._file_at(path))]
         logs = {path + suffix for path, file in files if file.is_database for suffix in LOG_SUFFIXES}
         return [(path, file) for path, file in files if path not in logs]
+
+    def _content_for_sync(self, path: str, file: _File) -> bytes | None:
+        """Reading a whole log at each of its syncs would take quadratic time, so that is avoided where possible."""
+        if file.is_database or not self.can_be_lost:
+            return b""
+        return None if _sees_all_writes() and file.expected_size() == posix.lstat(path).st_size else read_file(path)
 
     def _has_unseen_write(self, path: str, file: _File) -> bool:
         is_untouched = path not in self._mirror.changed and posix.lstat(path).st_mtime == START_OF_RUN
