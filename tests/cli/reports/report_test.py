@@ -246,7 +246,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
         self.assertIn(("progress was untested", "1"),
                       [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
-        self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "ambiguous" in row["warning"]])
+        self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "mixes decimal" in row["warning"]])
         # The command of the failed run reproduces exactly the failures that the page shows.
         self.browser.run("document.querySelector('[aria-label=runs] td button').click()")
         self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))

@@ -32,7 +32,7 @@ class Figures(Sweeps):
 
         unmarked = self.figure(RARE_SWEEP + "figures: [{ marks: [failed] }]")
         self.assertIsNone(unmarked.find(".//*[@class='missing']"))
-        self.assertIn("Not marked: missing.", unmarked.findtext("{*}desc"))
+        self.assertIn("Not marked: incomplete, missing.", unmarked.findtext("{*}desc"))
 
     def test_each_point_has_a_bar_of_its_parts(self) -> None:
         for figures in ("", "figures: [{ y: { of: waits, unit: ms } }]"):

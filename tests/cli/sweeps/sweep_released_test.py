@@ -125,7 +125,7 @@ class ReleasedHalfDone(Sweeps):
         for source in ("loss.yaml", "results/loss.sqlite"):
             self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
             self.expect(OK, self.conclave("report", source, "-o", "loss.svg"))
-            self.assertIn(f"sent: {self.mean}, from 2 values", (self.folder / "loss.svg").read_text())
+            self.assertIn(f"sent: {self.mean} F2, from 2 values", (self.folder / "loss.svg").read_text())
         self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, rf"– M +{self.mean} F2\n")
         self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
 
