@@ -36,6 +36,12 @@ NAMED_COUNT = re.compile(r"(metrics|(?:instances\.[^.]+\.)?outcome\.\w+)\."
 OMITTED_COUNT = re.compile(r"work\.\w+\.(not_counted|excused|cancelled|expired|refused)|messages_to_|_by_reason\.range|"
                            r"\.left_out\.|\.requests_refused|hierarchy\.changes\.|\.jobs_stopped_by_failure|metrics\.faults\[")
 
+# The main figures of the measured work by their paths, as in src/core/main_figures.cpp.
+MAIN_FIGURES = {f"performance.{path}": name for name, path in [
+    ("latency", "latency_ns.mean"), ("median_latency", "latency_ns.p50"), ("p99_latency", "latency_ns.p99"),
+    ("throughput", "completed_per_s"), ("completed", "completed_share"), ("failed_work", "failed"),
+    ("longest_gap", "longest_gap_ns")]}
+
 # Factors to the unit in which results hold such a quantity: ns, bytes, bits per second, flops, a share of 1.
 UNITS = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 6e10, "h": 3.6e12, "B": 1, "kB": 1e3, "KiB": 2**10, "MB": 1e6,
          "MiB": 2**20, "GB": 1e9, "GiB": 2**30, "bps": 1, "kbps": 1e3, "Mbps": 1e6, "Gbps": 1e9, "Tbps": 1e12, "f": 1,
@@ -159,12 +165,29 @@ def _percentile_samples(frame: pandas.DataFrame, stored: list[str]) -> dict[str,
     return samples
 
 
+def _put_main_figures_first(frame: pandas.DataFrame, position: int) -> None:
+    """Copies them to this column under their short names. A figure whose name a parameter has is moved there instead."""
+    for path, name in reversed(MAIN_FIGURES.items()):
+        if path not in frame:
+            continue
+        if name in frame:
+            frame.insert(position, path, frame.pop(path))
+            continue
+
+        frame.insert(position, name, frame[path])
+        for by_name in (frame.attrs["units"], frame.attrs["percentiles"]):
+            if path in by_name:
+                by_name[name] = by_name[path]
+        if path in frame.attrs["shares"]:
+            frame.attrs["shares"].append(name)
+
+
 def load_sweep(database, *, settings=False):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
     Where a metric is called like a parameter, that has its whole path; one that is called `seed` is `metrics.seed` here.
     A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` and `notes` texts
-    joined by " | ".
+    joined by " | ". If the sweep names no metrics, the main figures come first, as `latency`, `throughput` and so on.
 
     `frame.attrs` holds `units` (of metrics), `shares` (the metrics that are shares), `percentiles` (the histograms that
     mean_ci() pools), `paths` (of parameters) and `provenance`.
@@ -250,6 +273,8 @@ def load_sweep(database, *, settings=False):
     frame.attrs["percentiles"] |= _percentile_samples(frame, [histograms.get(run, [""])[0] for run in runs["run"]])
     frame.attrs["paths"] = {name: path for path, name in names.items()}
     frame.attrs["provenance"] = {key: meta[key] for key in ("sweep", "title", "version", "program", "scenario")}
+    if not declared:
+        _put_main_figures_first(frame, len(frame.columns) - len(values.columns))
     return frame
 
 

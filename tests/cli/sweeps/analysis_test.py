@@ -39,6 +39,24 @@ class Sweep(Sweeps):
         exported = {(row["fingerprint"], float(row["metrics.messages_sent [1]"])) for row in self.rows("--wide")}
         self.assertEqual(exported, set(zip(self.frame["fingerprint"], self.frame["metrics.messages_sent"])))
 
+    def test_has_the_main_figures_first_under_the_names_of_a_study(self):
+        self.write("plain.yaml", "scenario: tiny.yaml\nrepetitions: 2\n")
+        self.write("study.yaml", "scenario: tiny.yaml\nrepetitions: 2\ndesigns: { only: {} }\n")
+        frames = []
+        for name in ("plain", "study"):
+            self.expect(OK, self.conclave("sweep", "run", f"{name}.yaml"))
+            frames.append(conclave.load_sweep(self.folder / f"results/{name}.sqlite"))
+
+        plain, study = frames
+        first = list(plain.columns[plain.columns.get_loc("notes") + 1:])
+        names = list(conclave.MAIN_FIGURES.values())
+        self.assertEqual(names, first[:len(names)])
+        self.assertEqual(study[names].values.tolist(), plain[names].values.tolist())
+        self.assertEqual(*(conclave.mean_ci(frame, ["point"], "median_latency")["mean"].tolist() for frame in frames))
+
+        # A parameter keeps its name.
+        self.assertLess(*map(self.frame.columns.get_loc, ("performance.latency_ns.mean", "median_latency")))
+
     def test_orders_a_series_by_its_index(self):
         self.write("steps.yaml", "scenario: tiny.yaml\nset: { over_time: { every: 20ms } }\n"
                                  "metrics: { done: 'over_time.requests.steps[].done_per_s' }\n")
