@@ -3,15 +3,12 @@
 import collections
 import csv
 import io
-import json
 import re
 import statistics
 import unittest
 
-from page_copies import CONSENSUS, Copies
+from page_copies import CONSENSUS, Checked, Rows, RunFigures, column
 from support import OK
-
-Rows = list[dict[str, str]]
 
 CRASH = CONSENSUS.replace("5s", "3s") + 'faults: [{ behaviour: crash, agents: "replica[0]", at: 2s }]\n'
 ALL_KINDS = """\
@@ -41,24 +38,6 @@ agents:
   - { group: member, count: 2, stack: [hierarchy_member] }
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 30, work: 1Gf } }, workload: { requests: 2, every: 1s } }
 """
-
-
-def column(rows: Rows, name: str) -> list[float]:
-    return [float(row[name]) for row in rows if row[name]]
-
-
-class Checked(Copies):
-    def check_figures(self, calculations: dict) -> None:
-        """A figure without a calculation fails the test."""
-        self.save_all()
-        self.assertEqual(set(calculations), set(self.copies["figures"]))
-        for title, check in calculations.items():
-            with self.subTest(title):
-                check(self.values(title))
-
-    def assert_close(self, expected: list[float], found: list[float]) -> None:
-        self.assertTrue(expected)
-        self.assertEqual([round(value, 5) for value in expected], [round(value, 5) for value in found])
 
 
 class Sweeps(Checked):
@@ -132,34 +111,13 @@ class Sweeps(Checked):
         self.assertIn("1 curve (two) has no value that the axes can show.", self.words_in(title))
 
 
-class Runs(Checked):
-    def open_run(self, scenario: str) -> None:
-        self.expect(OK, self.conclave("run", self.write("a.yaml", scenario), "--out", "out", "--trace"))
-        self.open(self.report("out"))
-        self.browser.run("document.querySelector('[title=\"Show the whole run\"]').click()")
-        self.events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
-        self.timing = json.loads((self.folder / "out/verdict.json").read_text())["work_timing"]
-
-    def records(self, name: str) -> list[dict]:
-        return [event for event in self.events if event.get("record", {}).get("name") == name]
-
+class Runs(RunFigures):
     def check_messages(self, rows: Rows) -> None:
         arrivals = [event["t"] for event in self.events if event["event"] in ("delivered", "dropped")]
         self.assert_close(arrivals, column(rows, "arrived or lost [ns]"))
 
-    def rates(self, record: str, title: str):
-        """Each rate stands at the middle of its interval, and the intervals follow each other from the start."""
-        def check(rows: Rows) -> None:
-            times, start, expected = [event["t"] / 1e9 for event in self.records(record)], 0.0, []
-            for middle in column(rows, "time [s]"):
-                end = round(2 * middle - start, 9)
-                expected.append(sum(start <= time < end or time == end == times[-1] for time in times) / (end - start))
-                start = end
-            self.assert_close(expected, column(rows, title))
-        return check
-
     def test_each_figure_of_a_consensus_run(self) -> None:
-        self.open_run(CRASH)
+        self.open_run(self.write("a.yaml", CRASH))
         ends = [event["t"] for event in self.records("request_completed")]
         latencies = [(end - number * 100_000_000) / 1e6 for number, end in enumerate(ends)]
 
@@ -184,7 +142,7 @@ class Runs(Checked):
         self.assertIn("Timers: ", self.words_in("Parts of the latency of requests"))
 
     def test_the_gantt_chart_names_the_job_of_each_task(self) -> None:
-        self.open_run(TWO_JOBS)
+        self.open_run(self.write("a.yaml", TWO_JOBS))
         self.save_all()
         rows = self.values("Task execution")
         started = self.records("task_started")

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import json
 import re
 import subprocess
 import unicodedata
@@ -9,6 +10,8 @@ from xml.etree import ElementTree
 
 from report_test import Pages
 from support import CHECK_FAILED, OK
+
+Rows = list[dict[str, str]]
 
 CONSENSUS = """\
 platform: { star: { latency: 5ms } }
@@ -124,3 +127,45 @@ class Copies(Pages):
             wanted += [text for row in (table["titles"], *table["rows"]) for title, text in zip(table["titles"], row)
                        if title != "reproduce"]
         self.assertEqual([], [text for text in dict.fromkeys(wanted) if squeezed(text) not in printed])
+
+
+def column(rows: Rows, name: str) -> list[float]:
+    return [float(row[name]) for row in rows if row[name]]
+
+
+class Checked(Copies):
+    def check_figures(self, calculations: dict, elsewhere: tuple[str, ...] = ()) -> None:
+        """A figure without a calculation fails the test, unless its title begins with one of `elsewhere`."""
+        self.save_all()
+        self.assertEqual(set(calculations), {title for title in self.copies["figures"] if not title.startswith(elsewhere)})
+        for title, check in calculations.items():
+            with self.subTest(title):
+                check(self.values(title))
+
+    def assert_close(self, expected: list[float], found: list[float]) -> None:
+        self.assertTrue(expected)
+        self.assertEqual([round(value, 5) for value in expected], [round(value, 5) for value in found])
+
+
+class RunFigures(Checked):
+    def open_run(self, *arguments) -> None:
+        self.expect(OK, self.conclave("run", *arguments, "--out", "out", "--trace"))
+        self.open(self.report("out"))
+        self.browser.run("document.querySelector('[title=\"Show the whole run\"]').click()")
+        self.events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
+        self.timing = json.loads((self.folder / "out/verdict.json").read_text())["work_timing"]
+
+    def records(self, name: str) -> list[dict]:
+        return [event for event in self.events if event.get("record", {}).get("name") == name]
+
+    def check_rates(self, rows: Rows, title: str, times_ns: list[float]) -> None:
+        """Each rate stands at the middle of its interval, and the intervals follow each other from the start."""
+        times, start, expected = [time / 1e9 for time in times_ns], 0.0, []
+        for middle in column(rows, "time [s]"):
+            end = round(2 * middle - start, 9)
+            expected.append(sum(start <= time < end or time == end == times[-1] for time in times) / (end - start))
+            start = end
+        self.assert_close(expected, column(rows, title))
+
+    def rates(self, record: str, title: str):
+        return lambda rows: self.check_rates(rows, title, [event["t"] for event in self.records(record)])

@@ -8,6 +8,11 @@ from sizes import only_in_full
 from support import PROJECT
 
 TINY = "agents: [{ group: peer, count: 2, stack: [traffic], workload: { requests: 1 } }]\n"
+EIGHT_BIDDERS = """\
+agents:
+  - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 20Gf }] }, workload: { requests: 8, every: 1s } }
+  - { group: bidder, count: 8, stack: [bidder], bidder: { capacity: 1 } }
+"""
 # A bar is at least one unit wide, so it can reach that far into the next.
 OVERLAPS = """{
     const bars = [...document.querySelectorAll("rect.bar")].map((bar) => bar.getBBox());
@@ -92,6 +97,42 @@ figures:
         self.open_sweep(f"scenario: a.yaml\ndesigns: {{ {designs} }}\nmetrics: {{ slowest: performance.latency_ns.max, {tails} }}")
         self.assertIn("The first 4 of 5 comparisons are shown.", self.text(".result"))
         self.assertIn("t4, t5, and 1 more were not compared", self.text(".result"))
+
+    def test_bidders_in_the_plot_of_estimates(self) -> None:
+        self.open(self.report(self.write("a.yaml", EIGHT_BIDDERS)))
+        self.assertIn("The first 7 of 8 bidders are shown.", self.exported("Assessed reliability", "SVG"))
+
+    def test_periods_of_a_fault(self) -> None:
+        fault = 'faults: [{ behaviour: churn, agents: "replica[3]", up: 500ms, down: 100ms }]'
+        self.open(self.report(self.write("a.yaml", CONSENSUS + fault)))
+        self.assertRegex(self.browser.run("document.querySelector('[aria-labelledby=fault-timeline]').textContent"),
+                         r"(from [^,]* until [^,]*, ){3}and \d+ more")
+
+    def test_options_of_two_runs(self) -> None:
+        changes = ("latency=1ms", "bandwidth=1Mbps", "speed=2Gf", "cores=2")
+        self.open(self.report(self.write("a.yaml", TINY + "platform: { star: {} }"), "a.yaml",
+                              *(word for change in changes for word in ("--set-b", f"platform.star.{change}"))))
+        self.assertRegex(self.text(".result"), r"^(platform.star[^;]*; ){3}and \d+ more in the table below.$")
+
+    def test_curves_in_a_sentence(self) -> None:
+        self.write("a.yaml", TINY)
+        lost = ", ".join(f"d{i}: {{ faults: [{{ link: loss }}], title: d{i} }}" for i in range(5))
+        self.open_sweep(f"scenario: a.yaml\ndesigns: {{ whole: {{}}, {lost} }}\nmetrics: {{ all: performance.latency_histogram }}")
+        self.assertIn("(d0; d1; d2; d3; and 1 more)", self.text("main"))
+
+    def test_default_metrics_of_a_figure(self) -> None:
+        self.write("a.yaml", CONSENSUS.replace("duration: 5s", "duration: 2s, arrivals: poisson"))
+        self.open_sweep("scenario: a.yaml\ndesigns: { small: {}, large: { agents.replica.count: 7 } }\nrepetitions: 2")
+        self.save_all()
+        title = next(iter(self.copies["figures"]))
+        self.assertEqual(6, len(self.drawing(title).findall(".//*[@class='panel']")))
+        self.assertRegex(self.text("main"), r"Not drawn: \d further metric")
+
+    def test_texts_of_one_kind_of_warning(self) -> None:
+        unmet = "".join(f"  - {{ link: loss, probability: 0.0001%, from: {i}ns }}\n" for i in range(22))
+        self.write("a.yaml", f"{TINY}faults:\n{unmet}")
+        self.open_sweep("scenario: a.yaml\nrepetitions: 2")
+        self.assertIn("The first 20 of 21 texts are shown.", self.browser.run("document.querySelector('main').textContent"))
 
     def test_a_tall_figure_is_printed_on_one_page_without_controls(self) -> None:
         self.write("a.yaml", CONSENSUS.replace("rate: 10/s, duration: 5s", "requests: 1"))

@@ -1,4 +1,4 @@
-"""The map of a run with moving agents, and the tornado chart of a sensitivity study, in a browser."""
+"""The map of moving agents, the filter of agents, and the tornado chart of a sensitivity study, in a browser."""
 
 import unittest
 
@@ -32,6 +32,12 @@ class Controls(Pages):
         self.assertIn("1 link · 0 of 2 tasks done", self.browser.run(status % 0))
         self.assertIn("0 links · 2 of 2 tasks done", self.browser.run(status % 1000))
         self.assertEqual([], self.browser.complaints)
+
+    def test_the_filter_names_an_unknown_agent_among_known_ones(self):
+        self.open(self.report(self.write("a.yaml", REPLICAS)))
+        self.assertEqual("There is no agent “nope”", self.browser.run("""{
+            const filter = document.querySelector("[aria-labelledby=space-time-diagram] input[placeholder]");
+            filter.value = "replica[1], nope"; filter.dispatchEvent(new Event("change")); filter.validationMessage }"""))
 
     def test_the_tornado_chart_gives_each_value_and_its_result(self):
         command = ("sweep", "sensitivity", self.write("a.yaml", REPLICAS), "--path", "platform.star.latency", "--seeds", 1)

@@ -1,5 +1,6 @@
-"""The cause for a saturated link names the option that set its capacity, so raising that option helps."""
+"""The cause for a saturated resource names the option that set its capacity, so raising that option helps."""
 
+import json
 import re
 import unittest
 
@@ -20,6 +21,23 @@ CASES = (
      'hosts: ["rack-1*"]'),
     ("platform.graph.edge_bandwidth", "graph: { file: plain.csv, edge_bandwidth: 10Mbps }", "", ""),
     ("platform.graph.upload", "graph: { file: plain.csv, upload: 10Mbps }", "", ""),
+)
+# Each case has the options that the cause names, the scenario, and the change that makes the resource 10 times faster.
+CONSENSUS = """\
+agents:
+  - { group: replica, count: 4, stack: [pbft], %s }
+  - { group: client, stack: [consensus_client], workload: { rate: 200/s, duration: 1s } }
+"""
+TASKS = """\
+agents:
+  - { group: member, count: 2, stack: [hierarchy_member], %s }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1, work: 1Gf } }, workload: { rate: 2/s, duration: 20s } }
+"""
+OTHER_RESOURCES = (
+    ("handling", CONSENSUS % "handling: 20ms", "agents.replica.handling=2ms"),
+    ("execution", CONSENSUS % "execution: { per_request: 10ms }", "agents.replica.execution.per_request=1ms"),
+    ("speed", TASKS % "", "platform.star.speed=10Gf"),
+    ("host_speed", TASKS % "host_speed: 1Gf", "agents.member.host_speed=10Gf"),
 )
 
 
@@ -48,6 +66,14 @@ agents:
     def test_an_edge_with_a_bandwidth_of_its_own_names_the_file(self) -> None:
         self.write("rates.csv", "from,to,latency [ms],bandwidth [Mbps]\nx,y,1,10\n")
         self.assertEqual("platform.graph.file", self.saturate("graph: { file: rates.csv }")[0])
+
+    def test_other_resources_name_an_option_that_helps_too(self) -> None:
+        for option, scenario, change in OTHER_RESOURCES:
+            with self.subTest(option):
+                slow, fast = (json.loads(self.conclave("run", self.write("a.yaml", scenario), "--json", *more).stdout)
+                              for more in ((), ("--set", change)))
+                self.assertRegex("\n".join(slow["causes"]), rf"busy for .*\(`{option}`")
+                self.assertLess(fast["performance"]["latency_ns"]["mean"], slow["performance"]["latency_ns"]["mean"] / 5)
 
 
 if __name__ == "__main__":
