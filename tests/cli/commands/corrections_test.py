@@ -56,6 +56,8 @@ MISTAKES = [
     (CONSENSUS, "faults[0]", "agents: 25% of replica", ", count: 25%`"),
     (CONSENSUS, "faults[0]", "agents: replica, fraction: 0.25", "`count: 25%`"),
     (CONSENSUS, "faults[0]", "agents: replica, share: 1", "`count: 100%`"),
+    (CONSENSUS, "faults[0]", "agents: replica, percent: 25", "`count: 25%`"),
+    (CONSENSUS, "agents.replica", "bandwidth: 5Mbps", "`access_link: {bandwidth: 5Mbps}`"),
     (CONSENSUS, "faults[0]", "crash: 2s, behaviour: null, from: null", "`behaviour: crash, at: 2s`"),
     (HIERARCHY, "agents.owner.job_owner.job", "flops: 100Mf", "`work: 100Mf`"),
     (HIERARCHY, "agents.member.hierarchy_member", "fanout: 3", "`span: 3`"),
@@ -74,6 +76,9 @@ WITHOUT_REPLACEMENT = [
     (HIERARCHY, "agents.owner.job_owner", "flops: 100Mf"),
     (AUCTION, "agents.owner.auctioneer", "flops: 100Mf"),
     (CONSENSUS, "agents.client.workload", "warmup_duration: 1s"),
+    (HIERARCHY, "agents.owner", "flops: 100Mf"),
+    (CONSENSUS, "agents.client.workload", "end: 5s"),
+    (CONSENSUS, "agents.replica", "size: 1kB"),
     (CONSENSUS, "agents.replica", "crash: 2s"),
     (CONSENSUS, "agents.replica", "loss: 5%"),
     (CONSENSUS, "", "progress: 5s"),
@@ -140,6 +145,13 @@ class Corrections(CliTest):
         for place, mistake, key in (("", "stpo_at: 5s", "stop_at"), ("agents.client", "rate: 5/s", "rate"),
                                     ("agents.replica", "cpu: 2Gf", "host_speed"), ("faults[0]", "stop: late", "until")):
             self.assertRegex(self.validate(with_mistake(CONSENSUS, place, mistake), USAGE), f"\n +`{key}`: \\w")
+
+    def test_a_fraction_is_not_taken_for_one_of_its_two_meanings(self):
+        def errors(mistake):
+            return self.validate(with_mistake(CONSENSUS, "faults[0]", f"agents: replica, {mistake}"), USAGE)
+
+        self.assertRegex(errors("link: loss, behaviour: null, fraction: 0.5"), r"(?s)`count: 50%`.*`probability: 50%`")
+        self.assertIn("did you mean `count: 20%`?", errors("fraction: 0.2"))  # It is less than one replica.
 
     def test_one_mistake_is_one_error(self):
         errors = self.validate(with_mistake(HIERARCHY, "agents.owner.workload", "count: 1, requests: null"), USAGE)

@@ -17,14 +17,14 @@ namespace conclave {
 
 namespace {
 
-/// A key or a fault, and the words that other tools have for it. The synonym of a key counts only in that key's map.
+/// A key, and the words that other tools have for it. A synonym counts only in that key's map.
 constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"agents", "agent groups nodes node target targets group who"},
     {"batch", "batch_size"},
     {"between", "groups sides partitions"},
     {"by", "delay latency"},
     {"checks", "check checkers properties invariants assert"},
-    {"count", "n size number replicas nodes agents fraction share"},
+    {"count", "n size number replicas nodes agents fraction share percent"},
     {"duration", "for lasts length time"},
     {"election_timeout", "view_timeout"},
     {"every", "interval period"},
@@ -34,16 +34,15 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"from", "start begin time"},
     {"group", "name role"},
     {"heartbeat", "heartbeat_interval"},
-    {"host_speed", "speed speeds cpu flops"},
+    {"host_speed", "speed speeds cpu"},
     {"hosts", "nodes count size"},
     {"lasts", "duration for length"},
     {"latency", "delay lag"},
-    {"loss", "packet_loss"},
     {"mechanism", "payment pricing auction"},
     {"parameters", "params vary"},
     {"payload", "size bytes message_size request_size payload_size"},
     {"platform", "topology"},
-    {"probability", "p rate chance percent"},
+    {"probability", "p rate chance fraction share percent"},
     {"probe_interval", "interval"},
     {"repetitions", "seeds runs repeat repeats replications trials"},
     {"requests", "count messages jobs auctions operations"},
@@ -82,7 +81,11 @@ Value value_for_synonym(const Value::Entry& entry) {
 
 std::string meaning_in(const ParamTable& table, std::string_view key) {
   const auto param = std::ranges::find(table.params(), key, &ParamTable::Param::name);
-  return param == table.params().end() ? "" : key_meaning(*param);
+  if (param != table.params().end()) return key_meaning(*param);
+  // The loader accepts these for faults that do not declare them.
+  if (key == "from" || key == "until")
+    return fmt::format("`{}`: time at which the fault {}", key, key == "from" ? "begins" : "ends");
+  return {};
 }
 
 std::string component_meaning(const ComponentInfo& component) {
@@ -163,7 +166,7 @@ class KeyCorrector {
       found_.push_back({here_, "", named, kRenamed, component_meaning(fault)});
 
     // Within a group or another fault, the entry is about fewer agents than a new fault would be.
-    const bool is_named = entry_.key == fault.name || is_synonym(entry_.key, fault.name);
+    const bool is_named = entry_.key == fault.name || entry_.key == fmt::format("packet_{}", fault.name);
     if (!is_named || !(is_unnamed_fault || item_around(here_).empty())) return;
 
     std::size_t rank = fault.kind == LinkKind::kName ? kLinkFault : kBehaviour;
@@ -200,6 +203,7 @@ class KeyCorrector {
     const auto shared = static_cast<std::size_t>(std::ranges::mismatch(here_, home.written).in1 - here_.begin());
     // The platform's `speed` applies to all groups. The options of that name are only assumptions.
     if (entry_.key == "speed") return item_around(here_).empty() && item_around(home.written).empty();
+    if (entry_.key == "bandwidth" && !home.missing.empty() && home.missing.back() == "disk") return false;
     if (has_whole_word(kSectionBoundKeys, entry_.key, ' '))
       return shared == here_.size() && item_around(home.written) == item_around(here_);
     // A section within a component's options, such as a task, says nothing about the group or the platform.
@@ -260,7 +264,8 @@ class KeyCorrector {
 
     const auto param = std::ranges::find(home.table->params(), key, &ParamTable::Param::name);
     const bool needs_list = param != home.table->params().end() && param->type.starts_with("list") && !value.is_list();
-    if (needs_list && !is_here(home)) return;
+    // A list names things, so an amount such as `size: 7` is no list of `hosts`.
+    if (needs_list && (!is_here(home) || is_digit(value.text[0]))) return;
 
     Value content = map_with_entry(key, needs_list ? Value::list({value}) : value);
     for (std::size_t i = home.missing.size(); i-- > 0;) content = map_with_entry(home.missing[i], content);

@@ -94,8 +94,11 @@ std::string synonym_remedy(const std::vector<Correction>& corrections, const Val
   std::string remedy;
   for (const Correction& synonym : corrections) {
     if (synonym.rank > 0 || synonym.target != map) break;
-    const std::string question = fmt::format("did you mean `{}`? It needs another value than {}",
-                                             synonym.content.entries.front().key, entry.value.describe());
+    const Value::Entry& meant = synonym.content.entries.front();
+    const bool is_converted = meant.value.is_scalar() && meant.value.text != entry.value.text;
+    const std::string question = is_converted ? fmt::format("did you mean `{}: {}`?", meant.key, meant.value.text)
+                                              : fmt::format("did you mean `{}`? It needs another value than {}",
+                                                            meant.key, entry.value.describe());
     remedy = stacked_hints(remedy, stacked_hints(question, synonym.meaning));
   }
   return remedy;
@@ -170,7 +173,8 @@ class RemedySearch {
       if (remedy.empty()) remedy = foreign_option_remedy(entry.key, map, key_holding(here));
       if (remedy.empty()) remedy = synonym_remedy(corrections, entry, here);
       if (remedy.empty()) remedy = neighbour_remedy(corrections, entry, here);
-      if (remedy.empty() && !is_key_of_fault && own_keys == error.hint) remedy = fault_remedy(entry.key);
+      if (remedy.empty() && !is_key_of_fault && here.size() <= 2 && own_keys == error.hint)
+        remedy = fault_remedy(entry.key);
       return stacked_hints(remedy, own_keys);
     }
 
@@ -214,7 +218,7 @@ class RemedySearch {
                                const ValuePath& here) const {
     for (const Correction& moved : corrections)
       if (here.size() > 1 && moved.target.size() > 1 && moved.target[0] == here[0] && moved.target[1] == here[1] &&
-          document_.entries[here[0]].key == "agents")
+          moved.target != here && document_.entries[here[0]].key == "agents")
         return stacked_hints(fmt::format("did you mean {}? It needs another value than {}",
                                          correction_text(moved, here), entry.value.describe()),
                              moved.meaning);
