@@ -90,6 +90,12 @@ class UnitsAndText(CliTest):
         self.write("data", "source,target,delay (ms),uplink\na,b,2,10 Mibit\n")
         self.assertIn("are not read: `uplink`", " ".join(self.run_json(self.write("a.yaml", GRAPH))["notes"]))
 
+    def test_a_no_break_space_separates_the_words_of_dot(self):
+        scenario = JOBS.replace("workload: { replay: { file: data, jobs: true } }",
+                                "job_owner: { job: { file: data } }, workload: { requests: 1 }")
+        graph = "digraph {\n  node [size=1e9]; a -> b; b -> c\n}\n"
+        self.assertEqual(self.fingerprint(scenario, graph), self.fingerprint(scenario, graph.replace("; b ", ";\u00a0b\u00a0")))
+
     def test_round_trips_have_one_region_for_all_spellings(self):
         rows = "from,to,rtt_ms\nLima,Oslo,20\n%s,Pune,30\nOslo,Pune,15\n"
         self.assertEqual(self.fingerprint(REGIONS, rows % "Lima"), self.fingerprint(REGIONS, rows % "LIMA"))

@@ -7,10 +7,19 @@
 
 namespace conclave {
 
+namespace {
+
+/// Text that was copied from a web page has it. As a part of a name, it would silently make another name.
+constexpr std::string_view kDotNoBreakSpace = "\u00a0";
+
+}  // namespace
+
 bool DotLexer::at_end() {
   for (;;) {
     at_ = std::min(text_.find_first_not_of(" \t\r\n\f\v", at_), text_.size());
-    if (follows("//") || follows("#")) {
+    if (follows(kDotNoBreakSpace)) {
+      at_ += kDotNoBreakSpace.size();
+    } else if (follows("//") || follows("#")) {
       at_ = std::min(text_.find_first_of("\r\n", at_), text_.size());
     } else if (follows("/*")) {
       const std::size_t end = text_.find("*/", at_ + 2);
@@ -57,7 +66,7 @@ std::size_t DotLexer::name_length() const {
 
   const std::size_t sign = rest.starts_with('-') ? 1 : 0;
   std::size_t length = sign;
-  while (is_name_byte(length)) length++;
+  while (is_name_byte(length) && !rest.substr(length).starts_with(kDotNoBreakSpace)) length++;
   if (length == sign) return 0;
 
   const std::size_t mantissa = rest.find_first_not_of("0123456789.", sign);
