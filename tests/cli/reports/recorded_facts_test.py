@@ -54,6 +54,13 @@ class TwoRuns(Copies):
         self.open(self.report(self.write("a.yaml", CRASH), "a.yaml", "--set-b", "agents.replica.count=7"))
         self.assertRegex(self.text(".result"), r"^agents.replica.count is 4 in A and 7 in B; and \d+ more in the table below.$")
 
+    def test_two_folders_lead_with_no_assumed_option(self) -> None:
+        for count in "47":
+            self.expect(OK, self.conclave("run", self.write("a.yaml", CRASH), "--set", f"agents.replica.count={count}",
+                                          "--trace", "--out", count))
+        self.open(self.report("4", "7"))
+        self.assertRegex(self.text(".result"), r"^agents.replica.count is 4 in A and 7 in B; and \d+ more in the table below.$")
+
     def test_a_large_change_is_a_factor_in_both_directions(self) -> None:
         self.write("a.yaml", CRASH)
         self.write("b.yaml", CONSENSUS.replace("5s", "3s"))

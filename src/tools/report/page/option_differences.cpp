@@ -90,14 +90,17 @@ void add_option_paths(const Value& whole, const OptionPlace& place, std::set<std
 
 }  // namespace
 
-nlohmann::ordered_json option_differences(const Value& a, const Value& b, std::span<const Value> stated) {
+nlohmann::ordered_json option_differences(const Value& a, const Value& b, std::span<const Value> stated,
+                                          const std::set<std::string>& assumed) {
   std::set<std::string> written;
   for (const Value& document : stated) add_option_paths(document, {}, written);
 
   std::vector<nlohmann::ordered_json> found;
   add_option_differences(&a, &b, {}, found);
-  for (nlohmann::ordered_json& option : found)
+  for (nlohmann::ordered_json& option : found) {
+    if (assumed.contains(option.value("path", ""))) option["rank"] = 2;
     if (written.contains(option.value("path", ""))) option["rank"] = 0;
+  }
   std::ranges::stable_sort(found, {}, [](const nlohmann::ordered_json& option) { return option.value("rank", 0); });
   return found;
 }

@@ -8,6 +8,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <vector>
 
@@ -26,6 +27,7 @@
 #include "simulator/run/results/verdicts/run_verdict.hpp"
 #include "simulator/run/results/verdicts/shown_verdict.hpp"
 #include "simulator/run/trials/unrepeatable_run.hpp"
+#include "simulator/scenario/assumed_values.hpp"
 #include "simulator/scenario/document/yaml.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
 #include "simulator/trace/parting.hpp"
@@ -649,9 +651,14 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     return parse_yaml(read_text(run.folder / "scenario.yaml"), none).value_or(Value());
   };
 
+  std::set<std::string> assumed;
   for (const RunResults* run : {&a, &b}) {
     const std::optional<CausalTrace> trace = trace_of(*run);
     Json side = results_json(*run);
+    for (const Json& note : side["verdict"].value("advisories", Json::array()))
+      if (note.value("kind", "") == kAssumedValues)
+        assumed.merge(note.value(Json::json_pointer("/values/options"), std::set<std::string>()));
+
     const ExplainedRun story = explain_run(side["verdict"], side["metrics"], side["scenario"], &*trace);
     side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
     side["faults"] = fault_timeline_json(story.faults, trace->roster());
@@ -661,7 +668,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     about["runs"].push_back(std::move(side));
   }
 
-  about["options"] = option_differences(resolved(a), resolved(b), std::array{a.stated, b.stated});
+  about["options"] = option_differences(resolved(a), resolved(b), std::array{a.stated, b.stated}, assumed);
 
   const std::string sentence = divergence_sentence(parting);
   if (parting) about["divergence"] = divergence_json(*parting);
