@@ -29,6 +29,7 @@ PHRASES = {
         *(rf"<leader_slots.{how}.total> {how}(?: \(<leader_slots.{how}.direct> directly, <leader_slots.{how}.indirect> indirectly)?"
           for how in ("committed", "skipped")),
         "slot latency <> median, <> worst",  # recounted by recomputed_test.py
+        "first leader elected at <>",  # recounted by summary_test.py
         "up to <_client_wait> in the client", "read latency <_read_latency> median", "write latency <_write_latency> median",
         "[^·]* are (?:faulty|Byzantine), and [^·]*", "refused: [^·]*"),  # restate the scenario
     "auction": (

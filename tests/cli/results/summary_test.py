@@ -1,5 +1,6 @@
 """The short and the full console summary."""
 
+import json
 import re
 import unittest
 
@@ -53,6 +54,28 @@ class Summary(CliTest):
 
         retried = lossy.replace("[traffic]", "[exactly_once, traffic]") + "stop_at: 60ms"
         self.assertRegex(self.conclave("run", self.write("a.yaml", retried), "--no-trace").stdout, r"\n +\d+ open\n")
+
+    def test_a_run_without_clients_gives_the_time_of_its_election(self):
+        self.write("a.yaml", "agents: [{ group: server, count: 5, stack: [raft] }]\nstop_at: 2s")
+        said = self.expect(OK, self.conclave("run", "a.yaml", "--trace", "--out", "out")).stdout
+        events = map(json.loads, (self.folder / "out/trace.jsonl").read_text().splitlines())
+        won = next(event for event in events if event.get("record", {}).get("phase") == "election"
+                   and event["record"]["name"] == "certified")
+        self.assertAlmostEqual(won["t"] / 1e6, float(re.search(r"first leader elected at ([\d.]+) ms", said)[1]), delta=0.1)
+
+    def test_a_workload_that_nothing_measures_names_the_events(self):
+        self.write("own.py", "import conclave\n@conclave.protocol('own')\nclass Own(conclave.Agent):\n"
+                             "    def on_request(self, number, size):\n        pass\n")
+        scenario = "python: [own.py]\nstop_at: 1s\nagents: [{ group: node, stack: [own], %s }]"
+        for workload, is_named in (("workload: { requests: 2 }", True), ("", False)):
+            said = self.conclave("run", self.write("a.yaml", scenario % workload)).stdout
+            self.assertIn("fingerprint", said)
+            self.assertEqual(is_named, "not measured, because `own` emitted no `WorkUnitStarted`" in said)
+
+    def test_a_fault_that_met_nothing_points_to_its_warning(self):
+        unmet = SERVICE + "faults: [{ link: loss, kinds: [view_change] }]"
+        self.assertRegex(self.printed(unmet, code=CHECK_FAILED),
+                         r"\? no_mistakes +the run has tested too little; see the warning `\w+` below\n")
 
     def test_a_failure_says_what_was_required_and_what_happened(self):
         self.assertRegex(" ".join(self.printed(JOB, code=CHECK_FAILED).split()),

@@ -220,6 +220,9 @@ class ConsensusOutcome final : public StreamedOutcome {
         roster_.groups(), [](const Group& group) { return replica_traits(group).quorum > QuorumRule::majority; });
     const bool has_terms = std::ranges::any_of(
         roster_.groups(), [](const Group& group) { return replica_traits(group).quorum == QuorumRule::majority; });
+    // Without requests, no latency shows how long the election took.
+    if (has_terms && work.offered == 0 && first_leader_at_ != kNever && first_leader_at_ > kStartOfRun)
+      figures.add_key("first leader elected at " + rounded(first_leader_at_ - kStartOfRun));
     if (views_ > 0)
       figures.add_key(fmt::format("{} {}{}", has_terms && !has_views ? "the last leader had term" : "reached view",
                                   views_, rotates ? " (views advance without faults too)" : ""));
@@ -340,7 +343,9 @@ class ConsensusOutcome final : public StreamedOutcome {
                 round->timed_out = timeout.phase;
             },
             [&](const ViewEntered& entered) {
-              if (entered.leader != kNobody) views_ = std::max(views_, entered.view);
+              if (entered.leader == kNobody) return;
+              views_ = std::max(views_, entered.view);
+              first_leader_at_ = std::min(first_leader_at_, event.time);
             },
             [&](const Accused& accused) { on_accused(event, accused); },
             [&](const DagLeaderDecided& decided) {
@@ -709,6 +714,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   const Roster& roster_;
   const Time stop_at_;
   RequestSummary workload_;
+  Time first_leader_at_ = kNever;
   WorkView<MemberChanges> changes_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;

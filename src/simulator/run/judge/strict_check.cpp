@@ -16,10 +16,6 @@ namespace conclave {
 
 namespace {
 
-std::string warning_count_text(std::uint64_t count) {
-  return count == 1 ? "1 warning" : fmt::format("{} warnings, the first", count);
-}
-
 bool is_undecided_for_open_work(const CheckResult& check) {
   return check.ruling().finding() == CheckFinding::work_open;
 }
@@ -50,7 +46,8 @@ Advisory unstated_warnings_note(const Report& report, std::string_view reason) {
 /// Warnings that only say that the run has tested too little are no case, so they give no counterexample.
 Verdict failure_on_warnings(const std::vector<Advisory>& warnings, bool is_case = true) {
   return {.holds = false,
-          .detail = fmt::format("{}: {}", warning_count_text(warnings.size()), warnings.front().text),
+          .detail = fmt::format("{}{}: {}", counted(warnings.size(), "warning"),
+                                warnings.size() > 1 ? ", the first" : "", warnings.front().text),
           .judged = is_case ? 1U : 0U,
           .kind = "warnings",
           .values = {{"warnings", warnings.size()}, {"first", warnings.front().kind}}};
@@ -109,7 +106,7 @@ std::string strict_reference(const Verdict& verdict) {
   const auto named = std::ranges::find(verdict.values, "warnings", &NamedValue::name);
   const auto* count = named == verdict.values.end() ? nullptr : std::get_if<std::uint64_t>(&named->content);
   if (!count || first.empty()) return {};
-  return fmt::format("{}: `{}`, see below", warning_count_text(*count), first);
+  return fmt::format("see the warning `{}` below{}", first, *count > 1 ? fmt::format(", and {} more", *count - 1) : "");
 }
 
 }  // namespace conclave

@@ -412,7 +412,8 @@ class RunSummary {
   std::string without_repetition(const CheckVerdict& listed, std::size_t position) const {
     if (is_warning_check(listed.name) && listed.state != CheckState::holds) {
       const std::string reference = strict_reference(report_.verdicts.checks[position].reported());
-      if (!reference.empty()) return listed.state == CheckState::vacuous ? "untested: " + reference : reference;
+      if (!reference.empty())
+        return listed.state == CheckState::vacuous ? "the run has tested too little; " + reference : reference;
     }
 
     if (listed.state != CheckState::violated) return listed.shown();

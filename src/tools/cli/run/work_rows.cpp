@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/component.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
@@ -121,10 +122,23 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
   return row;
 }
 
+/// A user's protocol gets the requests of a workload, but only its own events say when they are done.
+std::vector<InstanceLine> unmeasured_work_rows(const Report& report) {
+  for (const Value& group : report.scenario.resolved.find("agents")->items) {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.find("stack")->items.back().text);
+    const Value* workload = group.find("workload");
+    const Value* requests = workload ? workload->find("requests") : nullptr;
+    if (protocol && !protocol->built_in && workload && !(requests && requests->text == "0"))
+      return {{"work", fmt::format("not measured, because `{}` emitted no `WorkUnitStarted` and `WorkUnitEnded`",
+                                   protocol->name)}};
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<InstanceLine> work_rows(const Report& report, bool full) {
-  if (report.measurements.work.empty()) return {};
+  if (report.measurements.work.empty()) return unmeasured_work_rows(report);
   std::vector<WorkRow> rows{
       {"work", {"completed", "throughput", "mean latency", "median", "p99", "worst", "longest gap in service"}}};
   std::size_t columns = 0;
