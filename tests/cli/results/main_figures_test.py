@@ -81,6 +81,12 @@ class MainFigures(CliTest):
         self.write("shop.py", OUTCOME.replace("higher", "more"))
         self.assertIn('expected "lower" or "higher"', self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
 
+    def test_a_sweep_shows_all_numbers_of_an_outcome_that_declares_none(self):
+        self.write("shop.py", OUTCOME.replace(', figures={"net_profit": "higher"}', ""))
+        self.write("s.yaml", MARKET + "python: [shop.py]\n")
+        for table in (self.said("sweep", "run", self.write("w.yaml", SWEEPS[0])), self.said("sweep", "status", "results/w.sqlite")):
+            self.assertRegex(table, r"(?s)shop.net_profit.*-40 +-40\n.*shop.visitors.*3 +3\n")
+
     def test_a_failover_is_told_from_the_first_election(self):
         self.assertRegex(self.said("run", self.write("s.yaml", RAFT)), r"(?s)gap in service.* \(at 2 s\).*leader had term")
         slow_start = RAFT.replace("faults: [", "faults: [{ link: loss, until: 1200ms }, ").replace("at: 2s", "at: 3500ms")

@@ -66,6 +66,17 @@ class Differences(Studies):
             advice = re.search(r"`(hold: latency = 80ms.*)` keeps them equal", self.study(sweep))[1]
             self.assertNotRegex(self.study(sweep + advice), f"{DIFFER}|warning")
 
+    def test_a_limit_on_batches_is_named_only_if_the_load_can_reach_it(self) -> None:
+        sweep = """\
+scenario:
+  agents:
+    - { group: replica, count: 4, stack: [pbft] }
+    - { group: client, stack: [consensus_client], workload: { requests: 30, every: 100ms, payload: %s } }
+parameters: [{ grid: { agents.replica.count: [4, 13] } }]
+"""
+        self.assertNotIn(DIFFER, self.study(sweep % "100B"))
+        self.assertRegex(self.study(sweep % "100kB"), f"{DIFFER}: .*batch_bytes")
+
     def test_different_protocols_are_not_compared(self) -> None:
         near = RAFT.replace("50ms", "5ms")
         self.assertNotIn(DIFFER, self.study(near + "designs: { Raft: {}, PBFT: { agents.replica.stack: [pbft] } }"))

@@ -396,10 +396,12 @@ std::string read_presentation(const Value& document, const std::vector<FigureSec
 
 void add_declared_figures(Sweep& sweep) {
   auto presentation = parse_json<nlohmann::ordered_json>(sweep.presentation);
-  for (const ComponentInfo& component : all_components())
-    if (component.kind == OutcomeKind::kName)
-      for (const MainFigure& figure : figures_of_users_outcome(component.name))
-        presentation[kDeclaredFigures].push_back(main_figure_json(figure));
+  for (const ComponentInfo& component : all_components()) {
+    if (component.kind != OutcomeKind::kName || component.built_in) continue;
+    const std::vector<MainFigure> figures = figures_of_outcome(component.name);
+    for (const MainFigure& figure : figures) presentation[kDeclaredFigures].push_back(main_figure_json(figure));
+    if (figures.empty()) presentation[kOutcomesWithoutFigures].push_back(component.name);
+  }
 
   if (std::ranges::any_of(sweep.metrics, &MetricSpec::optional))
     for (const MetricSpec& metric : default_metrics({})) {

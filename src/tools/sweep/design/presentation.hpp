@@ -61,6 +61,9 @@ bool is_share_metric(const MetricSpec& metric);
 /// Whether the values of some metric are converted to its `unit`. Earlier versions only renamed the unit.
 bool converts_units(const std::string& presentation);
 
+/// The key of a presentation that lists the users' outcomes that declare no main figures.
+inline constexpr const char* kOutcomesWithoutFigures = "outcomes_without_figures";
+
 /// Adds the main figures of users' outcomes to the presentation and to the default metrics. Those in Python are known
 /// only after the scenarios have been loaded.
 void add_declared_figures(Sweep& sweep);

@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/offers.hpp"
+#include "core/options/quantity.hpp"
 #include "core/text/json.hpp"
 #include "simulator/engine/platform/placement.hpp"
 #include "simulator/engine/prepared_run.hpp"
@@ -62,6 +64,32 @@ void add_agent_defaults(const Roster& roster, const Group& group, const Prepared
   }
 }
 
+/// See PointSettings::unreachable. A user's protocol may make any number of requests, so it leaves none unreachable.
+std::vector<std::string> unreachable_limits(const Roster& roster, const NetworkEstimate& estimate,
+                                            const std::vector<PointSetting>& settings) {
+  constexpr double kHeaderBytesMax = 1000;
+  double requests = 0, bytes = 0;
+  for (const Group& group : roster.groups()) {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    if (!protocol || !protocol->built_in) return {};
+    const OfferedLoad* load = offered_load(estimate, group.agents);
+    if (!load) continue;
+    const auto offered = static_cast<double>(load->most_within(load->last_offer() - kStartOfRun + Duration(1)));
+    requests += offered;
+    bytes += offered * (static_cast<double>(load->mean_payload_bytes()) + kHeaderBytesMax);
+  }
+
+  std::vector<std::string> paths;
+  for (const PointSetting& setting : settings) {
+    const std::string_view option = component_and_option(setting.path).second;
+    const std::optional<Quantity> limit = parse_quantity(setting.value);
+    if (limit &&
+        ((option == "batch" && requests < limit->number()) || (option == "batch_bytes" && bytes < limit->number())))
+      paths.push_back(setting.path);
+  }
+  return paths;
+}
+
 }  // namespace
 
 bool PointSetting::is_of_stack() const {
@@ -76,13 +104,16 @@ bool PointSetting::is_of_stack() const {
 std::string PointSettings::text() const {
   nlohmann::json rows = nlohmann::json::array();
   for (const auto& [path, value, origin] : settings) rows.push_back(nlohmann::json::array({path, value, origin}));
-  return json_line(
-      nlohmann::json{{"agents", agents}, {"agents_per_host_max", agents_per_host_max}, {"settings", std::move(rows)}});
+  return json_line(nlohmann::json{{"agents", agents},
+                                  {"agents_per_host_max", agents_per_host_max},
+                                  {"settings", std::move(rows)},
+                                  {"unreachable", unreachable}});
 }
 
 PointSettings PointSettings::from_text(const std::string& text) {
   const auto object = parse_json<nlohmann::json>(text);
   PointSettings point{{}, object.at("agents"), object.at("agents_per_host_max")};
+  point.unreachable = object.value("unreachable", point.unreachable);
   for (const nlohmann::json& row : object.at("settings")) point.settings.push_back({row.at(0), row.at(1), row.at(2)});
   return point;
 }
@@ -94,7 +125,8 @@ PointSettings settings_of_point(const Campaign& campaign, std::size_t point, con
 
   std::vector<PointSetting> settings = listed_at_point(campaign, point, scenario.resolved, run.resolved());
   for (const Group& group : scenario.roster.groups()) add_agent_defaults(scenario.roster, group, run, settings);
-  return {std::move(settings), scenario.roster.size(), std::ranges::max(agents_on_host)};
+  std::vector<std::string> unreachable = unreachable_limits(scenario.roster, run.estimate(), settings);
+  return {std::move(settings), scenario.roster.size(), std::ranges::max(agents_on_host), std::move(unreachable)};
 }
 
 PointSettings with_origins_at(const Campaign& campaign, std::size_t point, PointSettings stored) {

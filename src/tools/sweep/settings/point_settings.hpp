@@ -32,6 +32,8 @@ struct PointSettings {
   std::vector<PointSetting> settings;
   std::uint32_t agents = 0;
   std::uint32_t agents_per_host_max = 0;
+  /// The paths of the limits on batches that all requests of the run together would not reach.
+  std::vector<std::string> unreachable{};
 
   /// The JSON of RunRecord::settings, which analysis/conclave_results.py reads too.
   std::string text() const;

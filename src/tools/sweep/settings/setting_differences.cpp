@@ -123,6 +123,7 @@ void SettingDifferences::add(std::size_t number, const PointSettings& point) {
     Spread& spread = spreads[setting.path];
     spread.values.insert(setting.value);
     spread.is_derived = spread.is_derived || setting.origin == kDerivedOrigin;
+    spread.can_apply = spread.can_apply || std::ranges::count(point.unreachable, setting.path) == 0;
   }
 
   agent_counts_.insert(point.agents);
@@ -144,12 +145,13 @@ std::map<std::string, std::set<std::string>> SettingDifferences::differing() con
       Spread& joint = comparable[varied][path];
       joint.values.insert(spread.values.begin(), spread.values.end());
       joint.is_derived = joint.is_derived || spread.is_derived;
+      joint.can_apply = joint.can_apply || spread.can_apply;
     }
   }
 
   for (const auto& [protocols, spreads] : comparable)
     for (const auto& [path, spread] : spreads)
-      if (spread.is_derived && spread.values.size() > 1)
+      if (spread.is_derived && spread.can_apply && spread.values.size() > 1)
         found[path_within_group(path)].insert(spread.values.begin(), spread.values.end());
   return found;
 }

@@ -31,6 +31,7 @@ class SettingDifferences {
   struct Spread {
     std::set<std::string> values;
     bool is_derived = false;  ///< At least one point has derived its value.
+    bool can_apply = false;   ///< It is no limit that is unreachable at all points.
   };
   using SpreadByPath = std::map<std::string, Spread>;
   using ProtocolByGroup = std::map<std::string, std::string>;

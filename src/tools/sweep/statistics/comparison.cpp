@@ -15,6 +15,7 @@
 #include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/run/results/figure_values.hpp"
+#include "tools/sweep/design/presentation.hpp"
 #include "tools/sweep/statistics/estimate_marks.hpp"
 #include "tools/sweep/statistics/summary.hpp"
 
@@ -428,6 +429,27 @@ class SweepComparison {
   ComparedPoints result_;
 };
 
+/// Returns the main figures, and all stored numbers of the users' outcomes that declare none.
+std::vector<MainFigure> figures_by_default(const Store& store, const nlohmann::ordered_json& presentation) {
+  std::vector<MainFigure> figures = known_main_figures(presentation);
+  if (!presentation.contains(kOutcomesWithoutFigures)) return figures;
+
+  std::set<std::string> paths;
+  store.each_run([&](RunRecord&& run) {
+    for (const auto& outcome : presentation.at(kOutcomesWithoutFigures))
+      for (const Metric& metric : run.metrics)
+        if (metric.name.starts_with(fmt::format("outcome.{}.", outcome.get<std::string>()))) paths.insert(metric.name);
+  });
+
+  std::vector<MainFigure> own;
+  own.reserve(paths.size());
+  for (const std::string& path : paths)
+    own.push_back(
+        {.name = path, .label = path.substr(path.find('.') + 1), .path = path, .share = path.ends_with("_share")});
+  figures.insert(std::ranges::find(figures, traffic_figures().front()), own.begin(), own.end());
+  return figures;
+}
+
 }  // namespace
 
 // The interval's width has two digits, and the mean the same decimals but at most four digits.
@@ -459,7 +481,7 @@ ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const W
       parse_json<nlohmann::ordered_json>(plan.presentation.empty() ? R"({"labels":{}})" : plan.presentation);
   std::vector<std::string> paths;
   const std::vector<MetricSpec> defaults = default_metrics({});
-  for (const MainFigure& figure : known_main_figures(presentation)) {
+  for (const MainFigure& figure : figures_by_default(store, presentation)) {
     const auto spec = std::ranges::find(defaults, figure.name, &MetricSpec::name);
     nlohmann::ordered_json entry = main_figure_json(figure);
     entry["name"] = paths.emplace_back(figure.path);
