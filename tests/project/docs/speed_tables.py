@@ -132,6 +132,26 @@ def large(rows: Rows) -> str:
     return table.text()
 
 
+def large_messages(rows: Rows) -> str:
+    table = Table(rows, "traffic | CPU time | relative to the time with packets", "---|--:|--:")
+    for label, name in (("300 peers broadcast 100 kB at once on a star", "star"),
+                        ("the same with a `bandwidth` fault", "limit"),
+                        ("the same with a priority", "priority"),
+                        ("the same with an outage", "outage"),
+                        ("the same in four regions", "regions"),
+                        ("the same on shared hosts", "shared_hosts"),
+                        ("300 broadcasts with random starts and sizes around 2 MB", "irregular"),
+                        ("the same on shared hosts", "irregular_shared_hosts"),
+                        ("GossipSub with 1,000 peers and 128 kB", "gossipsub"),
+                        ("reliable unicasts of 10 kB among 1,000 peers", "reliable")):
+        row = f"large/{name}:"
+        table.add(label, table.time(row), table.ratio(row, "conclave", "packets"))
+
+    flows = "large/flows:"
+    lead = table.ratio(flows, "SimGrid's flows")
+    return f"{table.text()}\n\nIf 150 peers broadcast 1 MB at once, `network.model: flow` takes {lead} the time of messages."
+
+
 def search(rows: Rows) -> str:
     table = Table(rows, "command | schedules per CPU second", "---|--:")
     table.add("`conclave explore`", number(table.rate("search")))
@@ -152,6 +172,7 @@ def tcp(rows: Rows) -> str:
     table = Table(rows, "work | CPU time with TCP | memory | relative to the time without TCP", "---|--:|--:|--:")
     for label, row in (("Waku with 1,000 peers and 500 kB", "tcp/waku"),
                        ("PBFT with 3,000 replicas, three requests, no processing costs", "tcp/pbft"),
+                       ("PBFT with 1,000 replicas in four regions", "tcp/votes"),
                        ("GossipSub with 100,000 peers", "tcp/gossipsub")):
         table.add(label, table.time(row), table.memory(row), table.ratio(row, "conclave", "without TCP"))
     return table.text()
@@ -222,13 +243,14 @@ def baselines(rows: Rows) -> str:
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
     block.__name__: block for block in (readme, peers, thousands, large, search, steady, tcp, tcp_voting, sweep, short_runs,
-                                        coroutines, decisions, layers, baselines, attacked, primaries)}
+                                        coroutines, decisions, layers, baselines, attacked, primaries, large_messages)}
 
 # The command that measures each block of docs/performance.md.
 COMMANDS = {
     "peers": "make peer",
     "thousands": "make bench ROWS=thousands/",
     "large": 'make bench ROWS="realistic/costs_ realistic/mysticeti_100 gossip/ models/"',
+    "large_messages": "make bench ROWS=large/",
     "search": "make bench ROWS=search",
     "steady": "make bench ROWS=steady/",
     "tcp": "make bench ROWS=tcp/",
