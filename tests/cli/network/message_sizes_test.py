@@ -220,6 +220,35 @@ class Cuts(MessageSizes):
         self.assertEqual(self.deliveries(scenario), self.deliveries({**scenario, "faults": [{**partition, "until": "100s"}]}))
 
 
+class Bystanders(MessageSizes):
+    """An idle agent on the receiver's host makes the link of that host a shared one."""
+
+    def with_and_without_bystander(self, scenario: Json) -> list[list[Copy]]:
+        bystander = {"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}
+        return [self.deliveries({**scenario, "agents": scenario["agents"] + more}) for more in ([], [bystander])]
+
+    def test_link_faults_act_before_the_link_of_the_receiving_host(self) -> None:
+        faults = [{"link": "loss", "probability": "50%"}, {"link": "slow", "by": "500ms", "probability": "50%"}]
+        for fault, payload in itertools.product(faults, ("1kB", "100kB")):
+            with self.subTest(fault=fault, payload=payload):
+                loads = {agent: ({"to": "a0"}, {"requests": 1, "payload": payload}) for agent in range(1, 12)}
+                scenario = {**Network("star", 12, random.Random(1)).scenario(loads), "faults": [fault]}
+                alone, beside = self.with_and_without_bystander(scenario)
+                self.assertLess(sum(copy.took_ns < 400_000_000 for copy in alone), 11)
+                self.assertEqual(len(alone), len(beside))
+                for own, shared in zip(alone, beside):
+                    self.assertAlmostEqual(own.took_ns, shared.took_ns, delta=0 if payload == "1kB" else 2 * 80 * PACKET_BYTES)
+
+    def test_a_lost_copy_of_a_batch_takes_no_time_of_the_card(self) -> None:
+        source = {"group": "source", "count": 2, "stack": ["traffic"], "traffic": {"to": "sink", "pattern": "all"},
+                  "workload": {"requests": 1, "payload": "100B"}}
+        sink = {"group": "sink", "count": 64, "hosts": ["host-2"], "stack": ["traffic"]}
+        scenario = {"platform": {"star": {"hosts": 3, "latency": "500us", "bandwidth": "100Mbps"}}, "agents": [source, sink],
+                    "faults": [{"link": "loss", "probability": "100%", "senders": "source[0]"}]}
+        copies = self.deliveries(scenario)
+        self.assertEqual([80 * copies[0].size * (rank + 1) for rank in range(64)], [copy.took_ns for copy in copies])
+
+
 class Order(MessageSizes):
     def test_a_large_message_stays_behind_a_packet_at_a_slower_receiver(self) -> None:
         self.write("sizes.csv", "time,bytes\n0s,200\n0s,1600\n")

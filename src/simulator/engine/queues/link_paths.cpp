@@ -134,7 +134,7 @@ void move_to_next_queue(const Topology& topology, LinkParcel& parcel) {
 void move_to_receiver(const Topology& topology, LinkParcel& parcel) {
   const Destination& from = topology.destinations[index(parcel.id.from)];
   const Destination& to = topology.destinations[index(parcel.to)];
-  parcel.position = topology.routes.latency(from.host, to.host);
+  parcel.position = topology.routes.latency(from.host, to.host) + parcel.delay;
   if (topology.changing_links.any())
     parcel.position += topology.changing_links.way({from.host, from.zone, to.host, to.zone}, parcel.head).longer;
   if (parcel.radio) parcel.position += parcel.radio->fate.delay;

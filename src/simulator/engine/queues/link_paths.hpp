@@ -37,7 +37,7 @@ bool has_slow_fat_pipe(const Topology& topology, AgentId from, AgentId to);
 /// True if the receiver's link is slower than the sender's, so that a short packet could overtake a longer one there.
 bool has_slower_receiver(const Topology& topology, AgentId from, AgentId to);
 
-/// Makes `position` the latency of the whole route, for a parcel that has passed all shared queues.
+/// Makes `position` the latency of the whole route and the `delay`, for a parcel that has passed all shared queues.
 void move_to_receiver(const Topology& topology, LinkParcel& parcel);
 /// Lets a parcel arrive no sooner than its receiver's link could carry it at the nominal rate.
 void wait_for_slower_receiver(const Topology& topology, LinkParcel& parcel);

@@ -34,13 +34,19 @@ void LinkParcel::set_estimate(std::uint32_t rank, Duration lasts, std::uint64_t 
       BatchedBroadcast{id, old.to, old.host, 0, old.first_leaves, old.turn, fresh, {}, broadcast});
 }
 
+TimeWindow LinkParcel::leaving_of_copy(std::size_t receiver, const Colocation& colocation) const {
+  const Time through = std::max(broadcast->own_link_left(receivers[receiver], colocation),
+                                first_left + static_cast<std::int64_t>(receiver) * spacing());
+  return {through - broadcast->turn, through};
+}
+
 LinkParcel LinkParcel::copy_of_batch(std::size_t receiver, const Colocation& colocation) const {
+  const TimeWindow leaving = leaving_of_copy(receiver, colocation);
   LinkParcel copy = *this;
   copy.to = receivers[receiver];
   copy.serial += receiver;
-  copy.left = std::max(broadcast->own_link_left(copy.to, colocation),
-                       first_left + static_cast<std::int64_t>(receiver) * spacing());
-  copy.head = copy.left - broadcast->turn;
+  copy.head = leaving.from;
+  copy.left = leaving.until;
   copy.body = broadcast->body;
   copy.broadcast.reset();
   copy.receivers = {};

@@ -52,6 +52,12 @@ struct BatchedBroadcast {
   }
 };
 
+/// What the link rules have decided about a packet or a head before the card of its receiver.
+struct Ruling {
+  TimeWindow leaving;  ///< The times for which they have decided, on the sender's clock.
+  Fate fate;
+};
+
 struct LinkParcel {
   enum class Stage : std::uint8_t {
     travelling,
@@ -89,6 +95,12 @@ struct LinkParcel {
   std::optional<DropReason> lost{};
   std::shared_ptr<const RadioCopy> radio{};  ///< It is null unless agents have positions.
 
+  // See shared_link_rules.cpp for these.
+  bool is_past_rules = false;
+  bool has_detour = false;  ///< True if the rules have lost or delayed it.
+  Duration delay{};         ///< The part of `position` that link rules have added.
+  std::optional<Ruling> ruling{};
+
   // Only a batch has these. Its copies are through at even intervals from `first_left` to `left`, unless the sender's
   // own link lets them go later.
   std::shared_ptr<BatchedBroadcast> broadcast{};
@@ -99,6 +111,7 @@ struct LinkParcel {
   bool is_transfer() const { return part && part->message.is_transfer; }
   /// True for a head or a revision.
   bool is_estimate() const { return part && !part->is_last_packet(); }
+  bool is_duplicate() const { return !part && id.copy > 0; }
   bool is_batch() const { return !receivers.empty(); }
   std::int64_t count() const { return is_batch() ? std::ssize(receivers) : 1; }
   std::uint64_t bytes_on_links() const { return lost ? 0 : size * static_cast<std::uint64_t>(count()); }
@@ -109,7 +122,9 @@ struct LinkParcel {
   Duration pass(Time start, Duration takes, Duration whole);
   /// Replaces a head by one with another estimate, or by a revision.
   void set_estimate(std::uint32_t rank, Duration lasts, std::uint64_t bytes_left);
-  /// The copy of a batch for the receiver at this position.
+  /// The `head` and `left` of the copy of a batch for the receiver at this position.
+  TimeWindow leaving_of_copy(std::size_t receiver, const Colocation& colocation) const;
+  /// That copy as a parcel.
   LinkParcel copy_of_batch(std::size_t receiver, const Colocation& colocation) const;
   /// Moves the first receivers of a batch into a batch of their own, and lets this one begin with its next copy.
   /// `first` lists them in ascending order, and must outlive the broadcast.

@@ -3,6 +3,8 @@
 // The link rules decide about a large message at its head. Its other parts get the same delay, and its last packet can
 // only meet a partition or an outage that has begun since. Such a cut must free the receiver's link at once, so the
 // receiver checks an open body whenever one may have reached it.
+//
+// Behind a card, the rules have decided and their delay has passed before the copy arrives (shared_link_rules.cpp).
 
 #include <algorithm>
 #include <utility>
@@ -20,8 +22,8 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
 
   if (parcel.stage == LinkParcel::Stage::check) return on_check(to, parcel);
   if (!parcel.part) return on_packet(to, std::move(parcel));
-  on_part(to,
-          {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost, parcel.stage});
+  on_part(to, {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
+               parcel.stage, parcel.delay, parcel.ruling ? &*parcel.ruling : nullptr});
 }
 
 void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
@@ -29,25 +31,35 @@ void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
   const Feed feed{std::min(packet.left - packet.head, links_.packet_presence_max())};
 
   if (judges_ && packet.stage == LinkParcel::Stage::travelling) {
-    const Envelope envelope = packet.id.envelope(to.id, packet.head, packet.left);
-    const Fate fate = network.link_faults.any() ? network.link_faults.judge(*packet.body, envelope) : Fate();
+    const TimeWindow leaving{packet.head, packet.left};
+    const auto [ruled, fate] = packet.ruling ? *packet.ruling : rule_on(*packet.body, packet.id, to.id, leaving);
+    const Envelope envelope = packet.id.envelope(to.id, ruled.from, ruled.until);
     if (network.logs_departure(simulation_.meters, envelope.departs, envelope.left, fate.lost.has_value()))
       simulation_.network.departures.add(envelope);
 
-    const TimeWindow leaving{packet.head, packet.left};
-    if (!packet.lost) packet.lost = outage_on_route(to, packet.id, leaving);
+    if (!packet.lost) packet.lost = outage_on_route(to, packet.id, leaving, packet.delay);
     if (!packet.lost) packet.lost = fate.lost;
     packet.lost = either_loss(packet.lost, loss_by_distance(packet.radio.get(), to.id, leaving));
     packet.stage = LinkParcel::Stage::judged;
-    packet.position += fate.delay;
-    if (!packet.lost) post_duplicates(packet, fate.copies, fate.gap);
-    if (fate.delay > Duration::zero()) return driver_.post(std::move(packet));
+
+    if (!packet.ruling) {
+      packet.position += fate.delay;
+      if (!packet.lost) post_duplicates(packet, fate.copies, fate.gap);
+      if (fate.delay > Duration::zero()) return driver_.post(std::move(packet));
+    } else if (!packet.is_duplicate()) {
+      metrics_.messages_duplicated += fate.copies;
+    }
   }
 
   const Duration arriving = std::max(feed.lasts, simulation_.topology.destinations[index(to.id)].down.of(packet.bytes));
   if (judges_ && !packet.lost && misses_beginning(simulation_.topology, to.host, now_ - arriving, now_))
     packet.lost = DropReason::host_off;
   driver_.receive(to, {packet.id, packet.body}, packet.bytes, feed, packet.lost);
+}
+
+Ruling QueuedTransport::rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const {
+  const LinkFaults& faults = simulation_.network.link_faults;
+  return {leaving, faults.any() ? faults.judge(message, id.envelope(to, leaving.from, leaving.until)) : Fate()};
 }
 
 void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap) {
@@ -60,11 +72,12 @@ void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t 
   }
 }
 
-/// Why an outage has lost a message that left during this time and arrives now, if one has.
-std::optional<DropReason> QueuedTransport::outage_on_route(const Agent& to, const CopyId& id,
-                                                           TimeWindow leaving) const {
+/// Why an outage has lost a message that left during this time and arrives now, if one has. The time by which link
+/// rules have delayed it so far does not count.
+std::optional<DropReason> QueuedTransport::outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
+                                                           Duration delay) const {
   if (!simulation_.topology.outages.any()) return std::nullopt;
-  return loss(simulation_.topology, simulation_.agents[id.from], to, {id.departed, leaving.from, leaving.until, now_});
+  return loss(simulation_.topology, simulation_.agents[id.from], to, {id.departed, leaving.from, leaving.until, now_ - delay});
 }
 
 /// Requires that the message has arrived, so that its times are in the past.
@@ -110,13 +123,17 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
   IncomingLink& downlink = queues_of(to).incoming;
   const auto key = IncomingLink::key_of(message.id);
   const bool is_first = part.is_head() || !message.has_body();
-  const std::uint32_t slot = is_first ? downlink.bodies.insert(key, {.outage = to.outage}).first : 0;
+  const auto [slot, is_new] = is_first ? downlink.bodies.insert(key, {.outage = to.outage}) : std::pair(0U, false);
   IncomingBody* incoming = is_first ? &downlink.bodies.at_slot(slot) : downlink.bodies.find(key);
   if (!incoming) {
-    // Its sender has stopped before the head could leave.
-    if (part.is_last_packet()) driver_.hand_over(to, {message.id, message.body}, DropReason::host_off);
-    return;
+    // Its sender has stopped, and the head has not left or is still delayed before the card.
+    if (!part.is_last_packet()) return;
+    if (judges_ && simulation_.topology.routes.has_card(to.host)) downlink.bodies.insert(key);
+    return driver_.hand_over(to, {message.id, message.body}, DropReason::host_off);
   }
+
+  // The report that its sender has stopped can overtake a delayed head.
+  if (part.is_head() && is_new != (arrival.stage == Stage::travelling)) return downlink.bodies.erase(key);
 
   if (judges_ && !message.is_transfer && arrival.stage == Stage::travelling) {
     if (part.is_head()) judge_head(to, arrival, *incoming);
@@ -154,15 +171,14 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
 
 void QueuedTransport::judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const {
   const WholeMessage& message = head.part.message;
-  const LinkFaults& faults = simulation_.network.link_faults;
-  const Fate fate =
-      faults.any() ? faults.judge(*message.body, message.id.envelope(to.id, head.left, head.left)) : Fate();
+  const TimeWindow leaving{head.left, head.left};
+  const auto [ruled, fate] = head.ruling ? *head.ruling : rule_on(*message.body, message.id, to.id, leaving);
 
-  incoming.leaves = head.left;
-  incoming.delay = fate.delay;
+  incoming.leaves = ruled.from;
+  incoming.delay = fate.delay - head.delay;
   incoming.gap = fate.gap;
   incoming.duplicates = fate.copies;
-  incoming.lost = head.lost ? head.lost : outage_on_route(to, message.id, {head.left, head.left});
+  incoming.lost = head.lost ? head.lost : outage_on_route(to, message.id, leaving, head.delay);
   if (!incoming.lost) incoming.lost = fate.lost;
 }
 
@@ -181,7 +197,7 @@ std::optional<DropReason> QueuedTransport::judge_last_packet(const Agent& to, co
   if (network.logs_departure(simulation_.meters, envelope.departs, envelope.left, by_rule.has_value()))
     network.departures.add(envelope);
 
-  const std::optional<DropReason> outage = last.lost ? last.lost : outage_on_route(to, message.id, leaving);
+  const std::optional<DropReason> outage = last.lost ? last.lost : outage_on_route(to, message.id, leaving, last.delay);
   return either_loss(outage ? outage : by_rule, loss_by_distance(message.radio.get(), to.id, leaving));
 }
 

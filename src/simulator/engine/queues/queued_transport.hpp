@@ -96,6 +96,8 @@ class QueuedTransport {
     Time left;       ///< When its last bit left the last link before the receiver's, on the sender's clock.
     std::optional<DropReason> lost{};
     LinkParcel::Stage stage = LinkParcel::Stage::travelling;
+    Duration delay{};  ///< This field and the next are as in LinkParcel.
+    const Ruling* ruling = nullptr;
   };
 
   AgentQueues& queues_of(const Agent& agent) {
@@ -145,8 +147,9 @@ class QueuedTransport {
   // queued_receiving.cpp
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
+  Ruling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
   void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
-  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving) const;
+  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving, Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
   void on_part(Agent& to, PartArrival arrival);
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;

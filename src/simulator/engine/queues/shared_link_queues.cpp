@@ -16,10 +16,23 @@ std::span<const AgentId> receivers_of(const LinkParcel& parcel) {
   return parcel.is_batch() ? parcel.receivers : std::span(&parcel.to, 1);
 }
 
+SlotMap<2, int>::Key channel_key(const LinkParcel& parcel, AgentId to, std::uint64_t channel) {
+  constexpr int kHopBits = 16;
+  return {channel << kHopBits | parcel.next_hop, std::uint64_t{index(parcel.id.from)} << 32 | index(to)};
+}
+
 /// Each priority of a pair and each transfer has its own state, and so has each passage of a route through one link.
 SlotMap<2, int>::Key pair_key(const LinkParcel& parcel, AgentId to) {
-  constexpr int kHopBits = 16;
-  return {channel_of(parcel) << kHopBits | parcel.next_hop, std::uint64_t{index(parcel.id.from)} << 32 | index(to)};
+  return channel_key(parcel, to, channel_of(parcel));
+}
+
+/// A message with a detour can be open beside another of its pair, so its body has a state of its own.
+bool has_body_apart(const LinkParcel& parcel) {
+  return parcel.part && parcel.has_detour;
+}
+
+SlotMap<2, int>::Key body_key(const LinkParcel& parcel, AgentId to) {
+  return has_body_apart(parcel) ? channel_key(parcel, to, kPriorities + parcel.id.number) : pair_key(parcel, to);
 }
 
 }  // namespace
@@ -95,7 +108,8 @@ void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
   if (!find_pairs(link, parcels_[slot])) return split_batch(slot);
   LinkParcel head = release(slot);
   const PairState pair = link.pairs.at_slot(found_pairs_.front());
-  CONCLAVE_ASSERT(pair.body == FairLink::kNoBody);
+  if (has_body_apart(head)) found_pairs_ = {link.pairs.insert(body_key(head, head.to)).first};
+  CONCLAVE_ASSERT(link.pairs.at_slot(found_pairs_.front()).body == FairLink::kNoBody);
 
   const FairLink::BodyId body = link.queue.begin({pair.tag, head.bytes, std::min(now_ + head.part->lasts, kFarFuture),
                                                   static_cast<std::uint32_t>(head.count()), 0, pair.priority});
@@ -110,7 +124,7 @@ void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
 void SharedLinks::revise_bodies(Link& link, const LinkParcel& revision) {
   FairLink::BodyId revised = FairLink::kNoBody;
   for (const AgentId to : receivers_of(revision)) {
-    const PairState* pair = link.pairs.find(pair_key(revision, to));
+    const PairState* pair = link.pairs.find(body_key(revision, to));
     if (!pair || pair->body == FairLink::kNoBody || pair->body == revised) continue;
     revised = pair->body;
     if (link.heads[revised].id.number == revision.id.number)
@@ -128,8 +142,9 @@ void SharedLinks::enter_packet(Link& link, std::uint32_t slot) {
     if (!find_pairs(link, parcel)) return split_batch(slot);
     PairState pair = link.pairs.at_slot(found_pairs_.front());
     after = pair.tag;
-    if (parcel.part && pair.body != FairLink::kNoBody) {
-      const FairLink::BodyId body = std::exchange(pair.body, FairLink::kNoBody);
+    PairState* open = has_body_apart(parcel) ? link.pairs.find(body_key(parcel, parcel.to)) : &pair;
+    if (parcel.part && open && open->body != FairLink::kNoBody) {
+      const FairLink::BodyId body = std::exchange(open->body, FairLink::kNoBody);
       after = std::max(after, queue.close(body, static_cast<std::uint32_t>(parcel.count())));
       catch_up(link);
     }
@@ -374,6 +389,7 @@ void SharedLinks::sweep(Link& link) {
   catch_up(link);
   const auto forget = [&](const LinkParcel& parcel) {
     if (!is_stopped(parcel)) return false;
+    if (has_body_apart(parcel)) link.pairs.erase(body_key(parcel, parcel.to));
     for (const AgentId to : receivers_of(parcel)) {
       // The sender may have restarted, and begun a new body.
       const PairState* pair = link.pairs.find(pair_key(parcel, to));

@@ -22,7 +22,7 @@ Duration longest_packet_time(const Topology& topology) {
 }  // namespace
 
 void count_unqueued_trunks(const Simulation& simulation, const LinkParcel& parcel, TrunkCrossings& crossings) {
-  if (parcel.lost || parcel.is_estimate()) return;
+  if (parcel.lost || parcel.is_estimate() || parcel.is_duplicate()) return;
   const std::uint64_t bytes = parcel.bytes * static_cast<std::uint64_t>(parcel.count());
   const Time begins = parcel.part ? parcel.part->began : parcel.head;
   for (const std::uint32_t trunk : trunks_between(simulation.topology, parcel.id.from, parcel.to))
@@ -112,9 +112,9 @@ void SharedLinks::on_parcel(std::uint32_t slot) {
 
   const RouteTable& routes = simulation_.topology.routes;
   const std::uint32_t host = simulation_.topology.destinations[index(parcel.to)].host;
-  if (parcel.is_batch() && routes.has_card(host) && parcel.link == routes.cards[host].down)
-    return on_batch_at_cards(slot);
-  enter_link(slot);
+  if (!routes.has_card(host) || parcel.link != routes.cards[host].down) return enter_link(slot);
+  if (parcel.is_batch()) return on_batch_at_cards(slot);
+  enter_card(slot);
 }
 
 /// Gives the first host of a batch its copies. The rest goes on to the next host, so that a broadcast to hundreds of
@@ -135,7 +135,7 @@ void SharedLinks::on_batch_at_cards(std::uint32_t slot) {
   } else {
     release(slot);
   }
-  enter_link(front);
+  enter_card(front);
 }
 
 void SharedLinks::on_stop(AgentId sender) {

@@ -144,6 +144,13 @@ class SharedLinks {
     Time tail{};
   };
   using Pair = std::pair<AgentId, AgentId>;
+  /// How the link rules change the way of a copy through its receiver's card.
+  struct Detour {
+    Duration delay{};
+    bool is_lost = false;
+
+    bool any() const { return is_lost || delay > Duration::zero(); }
+  };
 
   // shared_links.cpp
   void schedule(std::uint32_t slot);
@@ -163,6 +170,14 @@ class SharedLinks {
   bool enter_limit(LinkParcel& parcel);
   void keep_order(LinkParcel& parcel);
   LinkParcel release(std::uint32_t slot);
+
+  // shared_link_rules.cpp
+  void enter_card(std::uint32_t slot);
+  bool is_affected(const LinkParcel& batch, std::size_t receiver) const;
+  void divide_by_rules(std::uint32_t slot);
+  void apply_rules(std::uint32_t slot);
+  Detour rule_on(LinkParcel& parcel);
+  Detour follow_head(const LinkParcel& part);
 
   // shared_link_queues.cpp
   Link& link_at(std::uint32_t id);
@@ -208,6 +223,8 @@ class SharedLinks {
   std::map<std::tuple<AgentId, AgentId, std::uint64_t>, Time> fat_pipes_;
   std::deque<Link> limits_;
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> limit_ids_;  ///< The key is a sender and one of its ways.
+  /// The detours of the large messages whose last packets have not come, by sender, number and receiver.
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Detour> detours_;
   std::map<Pair, PairTimes> latest_arrivals_;
   std::size_t arrivals_kept_ = 0;  ///< The size of `latest_arrivals_` when its old entries were last removed.
   std::map<AgentId, std::vector<SenderStop>> stops_;
