@@ -381,6 +381,13 @@ class EndedSender(TcpTest):
         self.assertEqual(list(range(11)), self.delivered(kill, {"send_buffer": "10MB"}))
         self.assertEqual([0, 0, 1, 1, 2, 2, 3, 3], self.delivered(kill, {"queue": "fair"}, sinks=2))
 
+    def test_a_restart_loses_the_bursts_that_wait_for_the_link(self):
+        # Only the first message has left by the time of the restart.
+        kill = {"behaviour": "process_kill", "at": "1s", "lasts": "10ms"}
+        for network in {}, {"queue": "fair"}:
+            with self.subTest(network=network):
+                self.assertEqual([0], self.delivered(kill, network))
+
     def test_a_crash_after_a_step_sends_only_the_messages_of_that_step(self):
         crash = {"behaviour": "crash", "after": {"kinds": ["traffic_item"], "when": {"nth": 50}}}
         for network in {}, {"queue": "fair"}, {"transport": "none"}:

@@ -63,12 +63,15 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
 void TcpNetwork::find_horizons() {
   for (const BehaviourFault& fault : simulation_.scenario.faults) {
     if (!may_reset_connections(simulation_.scenario, fault)) continue;
-    for (const AgentId id : fault.agents) horizons_.lower(id, kStartOfRun);
+    for (const AgentId id : fault.agents) {
+      horizons_.lower(id, kStartOfRun);
+      endpoint(id).may_lose_unsent = true;
+    }
   }
 
   for (const Agent& each : simulation_.agents) {
     horizons_.lower(each.id, simulation_.network.link_faults.first_cut(each.id));
-    endpoint(each.id).may_lose_unsent = each.process && each.process->may_lose_unsent();
+    if (each.process && each.process->may_lose_unsent()) endpoint(each.id).may_lose_unsent = true;
 
     // A process that restarts with its host resets the connections of all peers that have ever reached it.
     const OutageList& outages = simulation_.topology.outages.of_host(each.host);

@@ -81,9 +81,9 @@ struct TcpEndpoint {
   BurstQueue downlink;             ///< this queue is unused if one link carries both directions
   std::vector<TcpSender> senders;  ///< the senders are sorted by id
   Time restarted{};                ///< when the present process began
-  /// True if a crash can lose its queue. Receivers then read `emptied`, under the network's lock.
+  /// True if a crash or a restart can lose its queue. Receivers then read `emptied`, under the network's lock.
   bool may_lose_unsent = false;
-  /// The time of each crash that has lost the queue, by the number of the last burst before it.
+  /// The time of each crash or restart that has lost the queue, by the number of the last burst before it.
   std::map<std::uint64_t, Time> emptied{};
   std::map<std::uint64_t, AgentId> transfer_keys{};  ///< The connection of each running transfer, by its number.
   RecentSegmentLoss excess_loss{};

@@ -203,6 +203,11 @@ void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
   endpoint.restarted = now;
   endpoint.written_at = std::max(endpoint.written_at, now);
+  if (endpoint.may_lose_unsent) {
+    network_.note_emptied(agent.id, now);
+    empty_queue(agent, endpoint.uplink);
+    agent.empty_uplink(now);
+  }
   close_all(agent);
 
   for (TcpSender& peer : endpoint.senders) {
