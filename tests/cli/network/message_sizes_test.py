@@ -209,6 +209,19 @@ class Cuts(MessageSizes):
                         for executor, threads in (("exact", 1), ("windowed", 1), ("windowed", 2))]
                 self.assertEqual(1, len({run["fingerprint"] for run in runs}))
 
+    def test_a_body_that_queues_at_a_link_loses_its_turn_in_an_outage(self) -> None:
+        """Both messages of agent 2 have reached the slow link by 170 ms. The first would be through after 800 ms."""
+        loads = {2: ({"to": "a0", "burst": 2}, {"requests": 1, "payload": "1MB", "start": "0s"}),
+                 4: ({"to": "a0"}, {"requests": 1, "payload": "2MB", "start": "300ms"})}
+        scenario = {**Network("star", 5, random.Random(1)).scenario(loads),
+                    "outages": [{"link": "host-0.link", "at": "200ms", "until": "300ms"}]}
+        scenario["agents"][0]["access_link"] = {"download": "10Mbps"}
+
+        second, other = self.deliveries(scenario)
+        self.assertEqual((2, 1), (second.sender, second.number))
+        self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
+        self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
+
     def test_a_body_has_its_share_until_it_is_cut(self) -> None:
         partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": "20ms", "until": "100s"}
         [copy] = self.deliveries({**self.uploads("8ms"), "faults": [partition]})

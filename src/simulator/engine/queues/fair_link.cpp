@@ -439,6 +439,26 @@ void FairLink::remove_bodies_if(const std::function<bool(BodyId, std::uint32_t)>
   settle();
 }
 
+void FairLink::retag(const std::function<Tag(Tag, std::uint32_t, bool)>& tag_of) {
+  for (Turn& turn : lowest_.turns) {
+    if (turn.is_packet()) {
+      turn.tag = tag_of(turn.tag, turn.id, true);
+    } else if (Body& body = bodies_[turn.id]; body.version == turn.version && body.state == State::waiting) {
+      turn.tag = tag_of(turn.tag, body.item, false);
+      body.end = turn.tag + body.rest;
+    }
+  }
+  std::make_heap(lowest_.turns.begin(), lowest_.turns.end());
+  settle();
+}
+
+std::vector<FairLink::ClosedBody> FairLink::closed_bodies() const {
+  std::vector<ClosedBody> closed;
+  for (const Body& body : bodies_)
+    if (body.state == State::sharing && body.open == 0) closed.push_back({body.item, body.end});
+  return closed;
+}
+
 std::vector<FairLink::BodyId> FairLink::bodies() const {
   std::vector<BodyId> ids;
   for (BodyId id = 0; id < bodies_.size(); id++)

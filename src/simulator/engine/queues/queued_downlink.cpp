@@ -4,7 +4,10 @@
 // which it was arriving. If another input has advanced the link further, Agent::downlink remembers when it was idle.
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
+#include <vector>
 
 #include "simulator/engine/network/wire.hpp"
 #include "simulator/engine/queues/queued_transport.hpp"
@@ -196,7 +199,8 @@ void QueuedTransport::serve_downlink(Agent& to) {
   note_busy_period(to);
   to.receives_bodies = !link.idle() || !downlink.passing.empty();
 
-  const Time due = std::min(link.next_due(), downlink.passing.empty() ? kNever : downlink.passing.front().through);
+  Time due = std::min(link.next_due(), downlink.passing.empty() ? kNever : downlink.passing.front().through);
+  if (!downlink.waiting.empty()) due = std::min(due, end_of_link_outage(to, now_));
   if (due >= downlink.due) return;
   downlink.due = due;
   driver_.remind(queue_entry(QueueEvent::receiving, due, to.id));
@@ -214,6 +218,65 @@ void QueuedTransport::on_receiving(Agent& to) {
   }
   now_ = now;
   if (to.receives_bodies) serve_downlink(to);
+  if (!downlink.waiting.empty() && end_of_link_outage(to, now - Duration(1)) == now) drop_cut_bodies(to);
+}
+
+/// When the next outage of an agent's link ends after this time, or kNever.
+Time QueuedTransport::end_of_link_outage(const Agent& to, Time after) const {
+  const auto& downlinks = simulation_.topology.outages.downlinks;
+  const auto outages = downlinks.find(to.host);
+  const Outage* next = outages == downlinks.end() ? nullptr : first_ending_after(outages->second, after);
+  return next ? next->until : kNever;
+}
+
+/// Drops the messages that have wholly arrived, and that the link was carrying in the outage that ends now. The later
+/// messages of their pairs move up. Open bodies are left to their checks.
+void QueuedTransport::drop_cut_bodies(Agent& to) {
+  IncomingLink& downlink = queues_of(to).incoming;
+  FairLink& link = open_downlink(to, now_).link;
+  std::set<IncomingLink::Bodies::Key> cut;
+  std::map<std::uint64_t, FairLink::Tag> ends;  // The key is the sender.
+  for (const FairLink::ClosedBody& body : link.closed_bodies()) {
+    if (downlink.bodies.at_slot(body.item).began >= now_) continue;
+    const IncomingLink::Bodies::Key& key = downlink.bodies.key_at(body.item);
+    cut.insert(key);
+    ends[key.back()] = std::max(ends[key.back()], body.end);
+  }
+
+  std::vector<std::uint32_t> slots;
+  link.remove_packets_if([&](std::uint32_t slot) {
+    if (!cut.contains(IncomingLink::key_of(downlink.waiting[slot].id))) return false;
+    slots.push_back(slot);
+    return true;
+  });
+
+  const FairLink::Tag present = link.present(0, 0);
+  const auto moved_up = [&](FairLink::Tag tag, std::uint64_t sender) {
+    const auto end = ends.find(sender);
+    return end != ends.end() && tag >= end->second ? tag - end->second + present : tag;
+  };
+  for (const auto& [sender, end] : ends)
+    if (FairLink::Tag* tag = downlink.tags.find({sender})) *tag = moved_up(*tag, sender);
+  link.retag([&](FairLink::Tag tag, std::uint32_t slot, bool is_packet) {
+    return moved_up(tag, is_packet ? index(downlink.waiting[slot].id.from) : downlink.bodies.key_at(slot).back());
+  });
+  link.remove_bodies_if(
+      [&](FairLink::BodyId, std::uint32_t slot) { return cut.contains(downlink.bodies.key_at(slot)); });
+
+  for (const std::uint32_t slot : slots) {
+    drop_waiting(to, downlink.waiting[slot], DropReason::link_off);
+    downlink.waiting.remove(slot);
+  }
+  serve_downlink(to);
+}
+
+/// Requires that the packet and its body have left the link. The executor ends a transfer.
+void QueuedTransport::drop_waiting(Agent& to, const IncomingPacket& packet, DropReason reason) {
+  if (packet.ends_body) queues_of(to).incoming.bodies.erase(IncomingLink::key_of(packet.id));
+  if (packet.is_transfer) return;
+  to.copies_accepted++;
+  to.receiving.waited += std::max(now_ - packet.unhindered, Duration::zero());
+  driver_.hand_over(to, {packet.id, packet.body}, reason);
 }
 
 /// The messages whose last packets are still to come are dropped when these arrive.
@@ -231,14 +294,8 @@ void QueuedTransport::drop_incoming(Agent& to) {
     if (!packet.is_transfer) driver_.hand_over(to, {packet.id, packet.body}, DropReason::host_off);
   }
 
-  for (const IncomingPacket& packet : downlink.waiting.slots()) {
-    if (!packet.body) continue;
-    if (packet.ends_body) downlink.bodies.erase(IncomingLink::key_of(packet.id));
-    if (packet.is_transfer) continue;
-    to.copies_accepted++;
-    to.receiving.waited += std::max(now_ - packet.unhindered, Duration::zero());
-    driver_.hand_over(to, {packet.id, packet.body}, DropReason::host_off);
-  }
+  for (const IncomingPacket& packet : downlink.waiting.slots())
+    if (packet.body) drop_waiting(to, packet, DropReason::host_off);
   downlink.waiting.clear();
   downlink.busy_from = {};
   link = {};

@@ -171,6 +171,9 @@ class QueuedTransport {
   Time pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit);
   void serve_downlink(Agent& to);
   void on_receiving(Agent& to);
+  Time end_of_link_outage(const Agent& to, Time after) const;
+  void drop_cut_bodies(Agent& to);
+  void drop_waiting(Agent& to, const IncomingPacket& packet, DropReason reason);
   void drop_incoming(Agent& to);
 
   Simulation& simulation_;
