@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "core/outbox.hpp"
 #include "core/record.hpp"
@@ -20,6 +21,12 @@ struct RadioCopy {
   static RadioCopy latest(Mobility& mobility, AgentId to) {
     const Fate fate = mobility.fate(to);
     return {mobility.signal(), fate, mobility.latest_slack()};
+  }
+
+  /// Why the distance loses the copy if its first bit leaves at this time, which must be in the past.
+  std::optional<DropReason> loss_of_first_bit(const Mobility& mobility, AgentId to, Time leaves) const {
+    if (signal.range == 0 || !mobility.may_exceed(slack, leaves - signal.queued)) return fate.lost;
+    return mobility.loss_of_first_bit(signal, to, leaves, fate.lost);
   }
 };
 

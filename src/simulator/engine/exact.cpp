@@ -132,7 +132,8 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   Agent& to = agent(arrival.to);
   const bool local = to.host == simulation_.topology.destinations[index(flight.id.from)].host;
   std::optional<DropReason> by_distance = arrival.by_distance;
-  if (simulation_.network.mobility && flight.signal.range > 0 &&
+  // The receiver of a part decides about the whole message.
+  if (simulation_.network.mobility && flight.signal.range > 0 && !MessagePart::of(*flight.body) &&
       simulation_.network.mobility->may_exceed(arrival.slack, arrival.left - flight.signal.queued))
     by_distance = simulation_.network.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left}, by_distance);
   const std::optional<DropReason> lost = either_loss(arrival.lost, by_distance);

@@ -115,13 +115,17 @@ class PlaneMobility final : public Mobility {
 
   std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
                                  std::optional<DropReason> expected) override {
-    std::optional<DropReason> lost = expected;
-    if (leaving.from > sent.queued) lost = loss_at(sent, to, squared_distance(sent.from, to, leaving.from));
+    std::optional<DropReason> lost = loss_of_first_bit(sent, to, leaving.from, expected);
     if (strays(sent, to, leaving)) lost = DropReason::range;
 
     if (expected == DropReason::range) log_->out_of_range--;
     if (lost == DropReason::range) log_->out_of_range++;
     return lost;
+  }
+
+  std::optional<DropReason> loss_of_first_bit(const Signal& sent, AgentId to, Time leaves,
+                                              std::optional<DropReason> expected) const override {
+    return leaves > sent.queued ? loss_at(sent, to, squared_distance(sent.from, to, leaves)) : expected;
   }
 
   bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) override {

@@ -50,6 +50,9 @@ class Mobility {
   /// reason, or nothing if the copy arrives. `expected` is the loss that fate() predicted.
   virtual std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
                                          std::optional<DropReason> expected) = 0;
+  /// The same for the first bit alone, which leaves at this time. It records nothing.
+  virtual std::optional<DropReason> loss_of_first_bit(const Signal& sent, AgentId to, Time leaves,
+                                                      std::optional<DropReason> expected) const = 0;
   /// True if the receiver of a flow that passed fate() went out of reach during `leaving`.
   virtual bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) = 0;
 

@@ -222,6 +222,14 @@ class Cuts(MessageSizes):
         self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
         self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
 
+    def test_a_body_from_beyond_the_range_takes_no_share(self) -> None:
+        for neighbours in [], [{"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}]:
+            scenario = {**self.uploads("30ms"), "network": {"range": {"within": 100}}}
+            for agent, group in enumerate(scenario["agents"]):
+                group["places"] = {"at": [[500 if agent in (2, 4) else 0, 0]]}
+            copies = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+            self.assertEqual([(6, 80 * (100_000 + HEADER_BYTES))], [(copy.sender, copy.took_ns) for copy in copies])
+
     def test_a_body_has_its_share_until_it_is_cut(self) -> None:
         partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": "20ms", "until": "100s"}
         [copy] = self.deliveries({**self.uploads("8ms"), "faults": [partition]})

@@ -60,6 +60,7 @@ struct IncomingBody {
   std::uint32_t outage = 0;                   ///< The value of Agent::outage at its beginning.
   std::optional<DropReason> lost{};
   Cut cut = Cut::unexpected;
+  bool is_unheard = false;  ///< True if the distance has lost its head, so that it has no body on the link.
 };
 
 struct IncomingPacket {

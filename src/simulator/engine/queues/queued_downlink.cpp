@@ -85,7 +85,8 @@ void QueuedTransport::withdraw_body(Agent& to, const CopyId& id) {
   const auto key = IncomingLink::key_of(id);
   const IncomingBody* incoming = downlink.bodies.find(key);
   if (!incoming) return;
-  if (incoming->lost || incoming->outage != to.outage || !to.running) return downlink.bodies.erase(key);
+  if (incoming->lost || incoming->is_unheard || incoming->outage != to.outage || !to.running)
+    return downlink.bodies.erase(key);
 
   FairLink& link = open_downlink(to, now_).link;
   if (incoming->body != FairLink::kNoBody) {

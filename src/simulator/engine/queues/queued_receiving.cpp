@@ -148,7 +148,7 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
 
   if (part.is_head()) {
     if (!to.running) incoming->lost = DropReason::host_off;
-    if (incoming->lost) return;
+    if (incoming->lost || incoming->is_unheard) return;
     incoming->lag = now_ - incoming->leaves;
     expect_cut(to, part, *incoming);
     return begin_body(to, part, slot);
@@ -180,6 +180,8 @@ void QueuedTransport::judge_head(const Agent& to, const PartArrival& head, Incom
   incoming.duplicates = fate.copies;
   incoming.lost = head.lost ? head.lost : outage_on_route(to, message.id, leaving, head.delay);
   if (!incoming.lost) incoming.lost = fate.lost;
+  incoming.is_unheard =
+      message.radio && message.radio->loss_of_first_bit(*simulation_.network.mobility, to.id, incoming.leaves);
 }
 
 /// Returns why the message is lost, if it is.

@@ -1,4 +1,4 @@
-// The link rules at a receiver's card.
+// The link rules and the radio range at a receiver's card.
 //
 // They act before the link of the receiver's host, whether the receiver has that link to itself or not. So a copy that
 // they lose takes no time of the card, a delayed one comes to it later, and the duplicates of a packet pass it too.
@@ -16,7 +16,8 @@ namespace conclave {
 /// Requires that all receivers of the parcel are on one host.
 void SharedLinks::enter_card(std::uint32_t slot) {
   const LinkParcel& parcel = parcels_[slot];
-  if (parcel.is_past_rules || parcel.is_transfer() || !simulation_.network.link_faults.any()) return enter_link(slot);
+  const bool has_rules = simulation_.network.link_faults.any() || parcel.radio;
+  if (!has_rules || parcel.is_past_rules || parcel.is_transfer()) return enter_link(slot);
   if (parcel.is_batch()) return divide_by_rules(slot);
   apply_rules(slot);
 }
@@ -85,11 +86,15 @@ SharedLinks::Detour SharedLinks::rule_on(LinkParcel& parcel) {
   const TimeWindow leaving{parcel.part ? parcel.left : parcel.head, parcel.left};
   const Record& message = parcel.part ? *parcel.part->message.body : *parcel.body;
   const CopyId& id = parcel.part ? parcel.part->message.id : parcel.id;
-  Fate fate = simulation_.network.link_faults.judge(message, id.envelope(parcel.to, leaving.from, leaving.until));
-  if (parcel.lost) fate.copies = 0;
+  const Network& network = simulation_.network;
+  Fate fate = network.link_faults.any()
+                  ? network.link_faults.judge(message, id.envelope(parcel.to, leaving.from, leaving.until))
+                  : Fate();
+  const bool is_unheard = parcel.radio && parcel.radio->loss_of_first_bit(*network.mobility, parcel.to, leaving.from);
+  if (parcel.lost || is_unheard) fate.copies = 0;
   parcel.ruling = {leaving, fate};
 
-  const Detour detour{fate.delay, fate.lost.has_value()};
+  const Detour detour{fate.delay, fate.lost || is_unheard};
   if (parcel.part && detour.any()) detours_[{id.from, id.number, parcel.to}] = detour;
   return detour;
 }
