@@ -359,9 +359,9 @@ template <class FeedOf>
 [[gnu::always_inline]] inline void Mechanics<Derived>::receive(Agent& to, const Carried& message, std::uint64_t bytes,
                                                                const FeedOf& feed, bool local,
                                                                std::optional<DropReason> lost) {
-  if (MessagePart::may_have(bytes) && MessagePart::of(*message.body)) [[unlikely]]
-    return queues_->receive_part(now_, to, message,
-                                 simulation_.network.trickles ? std::optional(feed().lasts) : std::nullopt);
+  if (MessagePart::may_have(bytes)) [[unlikely]]
+    if (const MessagePart* part = MessagePart::of(*message.body))
+      return queues_->receive_part(now_, to, message, simulation_.network.trickles ? feed().lasts : part->lasts);
   if (!to.running) return drop(to, message, DropReason::host_off);
   if (lost) return drop(to, message, *lost);
   arrive_at(local ? now_ : pass_downlink(to, message, bytes, feed), to, message);

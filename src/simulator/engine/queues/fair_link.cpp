@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "core/containers/prefetch.hpp"
 #include "simulator/engine/queues/packet_limits.hpp"
 #include "simulator/engine/queues/slot_list.hpp"
 
@@ -16,18 +17,26 @@ constexpr std::uint64_t kShareChangePercent = 130;
 /// A body gets a revision if its end has moved by this many percent of its remaining time.
 constexpr std::int64_t kRevisionPercent = 15;
 
+/// Does what std::push_heap does, but writes the entry only once. Copying one that was just written stalls the CPU.
 template <class Entry>
-void push_on_heap(std::vector<Entry>& heap, const Entry& entry) {
-  heap.push_back(entry);
-  std::push_heap(heap.begin(), heap.end());
+[[gnu::always_inline]] inline void push_on_heap(std::vector<Entry>& heap, const Entry& entry) {
+  std::size_t hole = heap.size();
+  heap.emplace_back();
+  for (; hole > 0 && heap[(hole - 1) / 2] < entry; hole = (hole - 1) / 2) heap[hole] = heap[(hole - 1) / 2];
+  heap[hole] = entry;
 }
 
 template <class Entry>
-Entry pop_from_heap(std::vector<Entry>& heap) {
-  std::pop_heap(heap.begin(), heap.end());
-  const Entry entry = heap.back();
+[[gnu::always_inline]] inline Entry pop_from_heap(std::vector<Entry>& heap) {
+  const Entry entry = heap.front();
+  if (heap.size() > 1) std::pop_heap(heap.begin(), heap.end());
   heap.pop_back();
   return entry;
+}
+
+/// Most weights are 1, which needs no division of 128 bits.
+FairLink::Tag share_of_work(FairLink::Tag work, std::uint64_t weight) {
+  return weight == 1 ? work : work / weight;
 }
 
 }  // namespace
@@ -59,6 +68,24 @@ void FairLink::restart(Time at, const LinkRate& rate, Duration offset, bool give
   follow_rate();
 }
 
+[[gnu::noinline]] const FairLink::Level& FairLink::higher_level(std::uint8_t priority) const {
+  static const Level kUnused;
+  return priority <= higher_.size() ? higher_[priority - 1U] : kUnused;
+}
+
+[[gnu::noinline]] FairLink::Level& FairLink::higher_level(std::uint8_t priority) {
+  if (priority > higher_.size()) higher_.resize(priority);
+  return higher_[priority - 1U];
+}
+
+void FairLink::prefetch() const {
+  prefetch_bytes(bodies_.data(), sizeof(Body));
+  prefetch_bytes(free_.data());
+  prefetch_bytes(lowest_.turns.data(), 2 * sizeof(Turn));
+  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.sharing.data()) : paced_ends_.data());
+  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.changed.data()) : paced_rates_.data());
+}
+
 bool FairLink::is_contended(std::uint8_t priority) const {
   const Level& of = level(priority);
   return of.weight > 0 || (of.packets > 0 && (of.latest_packet > of.virtual_time || bodies_left_ > paced_));
@@ -87,14 +114,18 @@ void FairLink::spend(Duration step, bool reaches_turn) {
   if (top.weight == 0) {
     unused_ += work_at(spare());
     work_left_ -= work_at(reserved_);
-    busy_ += capacity_ == kReference ? work_at(reserved_) : (work_at(reserved_) << kRateBits) / capacity_;
+    note_busy(work_at(reserved_));
     return;
   }
 
-  top.virtual_time = reaches_turn ? top.turns.front().tag : top.virtual_time + work_at(spare()) / top.weight;
+  top.virtual_time = reaches_turn ? top.turns.front().tag : top.virtual_time + share_of_work(work_at(spare()), top.weight);
   work_left_ -= work_at(capacity_);
   busy_ += Tag{step.count()} << kTagBits;
   if (top_ > 0) paused_ += step;
+}
+
+void FairLink::note_busy(Tag work) {
+  busy_ += capacity_ == kReference ? work : (work << kRateBits) / capacity_;
 }
 
 void FairLink::occupy_until(Time until) {
@@ -188,12 +219,6 @@ void FairLink::settle(Level& of) {
 
 // Packets.
 
-bool FairLink::has_due_packet() const {
-  if (packets_left_ == 0) return false;
-  const Level& top = level(top_);
-  return top.packets > 0 && top.turns.front().tag <= top.virtual_time;
-}
-
 bool FairLink::may_pass(Tag after, std::uint8_t priority) const {
   if (idle()) return true;
   return after <= level(priority).virtual_time && (priority > top_ || (priority == top_ && !has_due_packet()));
@@ -260,14 +285,15 @@ FairLink::BodyId FairLink::begin(const NewBody& added) {
   const Duration work = reference_.of(added.message_bytes) - reference_.of(kPacketBytes);
   Level& of = level(added.priority);
   Body& body = bodies_[id];
-  body = {.rest = std::max<Tag>(Tag{work.count()} << kTagBits, 1),
-          .until = added.until,
-          .weight = added.weight,
-          .open = added.weight,
-          .item = added.item,
-          .version = body.version,
-          .priority = added.priority,
-          .state = State::waiting};
+
+  // The other fields are written before they are read.
+  body.rest = std::max<Tag>(Tag{work.count()} << kTagBits, 1);
+  body.until = added.until;
+  body.weight = body.open = added.weight;
+  body.item = added.item;
+  body.estimates = 0;
+  body.priority = added.priority;
+  body.state = State::waiting;
   bodies_left_++;
   work_left_ += body.rest * body.weight;
 
@@ -323,13 +349,13 @@ FairLink::Tag FairLink::close(BodyId id, std::uint32_t copies) {
 
 /// A paced body whose bits have come early takes the time that nobody else has had. Requires that it is suspended.
 void FairLink::make_up(Body& body, Tag most) {
-  const Tag made_up = std::min((unused_ - body.unused_before) / body.weight, most);
+  const Tag made_up = std::min(share_of_work(unused_ - body.unused_before, body.weight), most);
   if (made_up <= 0) return;
 
   body.rest -= made_up;
   unused_ -= made_up * body.weight;
   work_left_ -= made_up * body.weight;
-  busy_ += (made_up * body.weight << kRateBits) / capacity_;
+  note_busy(made_up * body.weight);
 }
 
 /// Paces a body if that needs less than an equal share, and otherwise lets it share.
@@ -483,15 +509,11 @@ void FairLink::note_change(BodyId id) {
 
 bool FairLink::has_share_changed() const {
   const std::uint64_t weight = level(top_).weight;
-  if (weight == 0) return top_ != told_top_;
+  if (weight == 0 || (weight == told_weight_ && spare() == told_spare_)) return top_ != told_top_;
 
   const Wide share = Wide{spare()} * told_weight_, told_share = Wide{told_spare_} * weight;
   return told_weight_ == 0 || top_ != told_top_ || 100 * share > kShareChangePercent * told_share ||
          kShareChangePercent * share < 100 * told_share;
-}
-
-bool FairLink::has_estimates() const {
-  return gives_estimates_ && bodies_left_ > 0 && (!level(top_).changed.empty() || has_share_changed());
 }
 
 const std::vector<FairLink::Estimate>& FairLink::take_estimates() {

@@ -100,10 +100,14 @@ class FairLink {
   Time next_due() const;
   /// Gives all output up to `now`. `pass(item)` sends a packet from clock() on, calls occupy_until(), and returns false
   /// if further copies of that item remain. `tell(estimate)` passes an estimate on. Neither may add to the link.
+  /// Returns next_due().
   template <class Pass, class Tell>
-  void serve(Time now, const Pass& pass, const Tell& tell) {
-    for (Time due = next_due(); due <= now; due = next_due()) {
-      advance(due);
+  Time serve(Time now, const Pass& pass, const Tell& tell) {
+    for (;;) {
+      const Time due = next_due();
+      if (due > now) return due;
+
+      if (due > clock_) advance(due);
       if (has_due_packet()) {
         if (pass(level(top_).turns.front().id)) pop_packet();
       } else if (has_estimates()) {
@@ -129,6 +133,9 @@ class FairLink {
   /// The time that bodies have taken since the last call.
   Duration take_busy_time();
   Outlook outlook(Time until) const;
+
+  /// Begins to load the fronts of the lists, which are all that a quiet link uses.
+  void prefetch() const;
 
  private:
   __extension__ using Wide = unsigned __int128;
@@ -187,18 +194,25 @@ class FairLink {
     std::vector<BodyId> changed;
   };
 
-  const Level& level(std::uint8_t priority) const;
-  Level& level(std::uint8_t priority);
+  const Level& level(std::uint8_t priority) const { return priority == 0 ? lowest_ : higher_level(priority); }
+  Level& level(std::uint8_t priority) { return priority == 0 ? lowest_ : higher_level(priority); }
+  const Level& higher_level(std::uint8_t priority) const;
+  Level& higher_level(std::uint8_t priority);
   std::uint64_t spare() const { return top_ > 0 ? capacity_ : capacity_ - reserved_; }
   Duration time_until(const Level& of, Tag tag) const;
   std::uint64_t bytes_of(Tag work) const;
   Duration time_to_turn() const;
   Duration time_to_paced_end() const;
   void spend(Duration step, bool reaches_turn);
+  void note_busy(Tag work);
   std::uint64_t capacity_at(SerialisationRate rate) const;
   void follow_rate();
 
-  bool has_due_packet() const;
+  bool has_due_packet() const {
+    if (packets_left_ == 0) return false;
+    const Level& top = level(top_);
+    return top.packets > 0 && top.turns.front().tag <= top.virtual_time;
+  }
   void pop_packet();
   void settle();
   void settle(Level& of);
@@ -215,7 +229,9 @@ class FairLink {
   void note_change(BodyId id);
 
   bool has_share_changed() const;
-  bool has_estimates() const;
+  bool has_estimates() const {
+    return gives_estimates_ && bodies_left_ > 0 && (!level(top_).changed.empty() || has_share_changed());
+  }
   const std::vector<Estimate>& take_estimates();
   void estimate(BodyId id, std::vector<Estimate>& estimates);
 
@@ -250,17 +266,5 @@ class FairLink {
   std::uint64_t told_weight_ = 0;
   std::uint64_t told_spare_ = 0;
 };
-
-inline const FairLink::Level& FairLink::level(std::uint8_t priority) const {
-  if (priority == 0) return lowest_;
-  static const Level kUnused;
-  return priority <= higher_.size() ? higher_[priority - 1U] : kUnused;
-}
-
-inline FairLink::Level& FairLink::level(std::uint8_t priority) {
-  if (priority == 0) return lowest_;
-  if (priority > higher_.size()) higher_.resize(priority);
-  return higher_[priority - 1U];
-}
 
 }  // namespace conclave

@@ -192,7 +192,7 @@ void QueuedTransport::serve_downlink(Agent& to) {
     downlink.waiting.remove(slot);
     return true;
   };
-  link.serve(now_, pass, [&](const FairLink::Estimate& estimate) {
+  Time due = link.serve(now_, pass, [&](const FairLink::Estimate& estimate) {
     if (estimate.revision == 0) downlink.bodies.at_slot(estimate.item).began = link.clock();
   });
 
@@ -200,7 +200,7 @@ void QueuedTransport::serve_downlink(Agent& to) {
   note_busy_period(to);
   to.receives_bodies = !link.idle() || !downlink.passing.empty();
 
-  Time due = std::min(link.next_due(), downlink.passing.empty() ? kNever : downlink.passing.front().through);
+  if (!downlink.passing.empty()) due = std::min(due, downlink.passing.front().through);
   if (!downlink.waiting.empty()) due = std::min(due, end_of_link_outage(to, now_));
   if (due >= downlink.due) return;
   downlink.due = due;

@@ -22,8 +22,10 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
 
   if (parcel.stage == LinkParcel::Stage::check) return on_check(to, parcel);
   if (!parcel.part) return on_packet(to, std::move(parcel));
-  on_part(to, {*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
-               parcel.stage, parcel.delay, parcel.ruling ? &*parcel.ruling : nullptr});
+
+  PartArrival arrival{*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
+                      parcel.stage, parcel.delay, parcel.ruling ? &*parcel.ruling : nullptr};
+  on_part(to, arrival);
 }
 
 void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
@@ -91,10 +93,10 @@ std::optional<DropReason> QueuedTransport::loss_by_distance(const RadioCopy* rad
   return mobility.loss(signal, to, {leaving.from, left}, fate.lost);
 }
 
-void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, std::optional<Duration> feed) {
+void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, Duration feed) {
   now_ = now;
   const MessagePart& part = *MessagePart::of(*carried.body);
-  PartArrival arrival{part, carried.body, part.is_last_packet() ? feed.value_or(part.lasts) : Duration(), part.alone,
+  PartArrival arrival{part, carried.body, part.is_last_packet() ? feed : Duration(), part.alone,
                       now};
 
   // Only the link rules need the time on the sender's clock.
@@ -114,7 +116,7 @@ void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, 
   on_part(to, arrival);
 }
 
-void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
+void QueuedTransport::on_part(Agent& to, PartArrival& arrival) {
   using Stage = LinkParcel::Stage;
   const MessagePart& part = arrival.part;
   const WholeMessage& message = part.message;
@@ -123,7 +125,7 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
   IncomingLink& downlink = queues_of(to).incoming;
   const auto key = IncomingLink::key_of(message.id);
   const bool is_first = part.is_head() || !message.has_body();
-  const auto [slot, is_new] = is_first ? downlink.bodies.insert(key, {.outage = to.outage}) : std::pair(0U, false);
+  const auto [slot, is_new] = is_first ? downlink.bodies.insert(key) : std::pair(0U, false);
   IncomingBody* incoming = is_first ? &downlink.bodies.at_slot(slot) : downlink.bodies.find(key);
   if (!incoming) {
     // Its sender has stopped, and the head has not left or is still delayed before the card.
@@ -131,6 +133,8 @@ void QueuedTransport::on_part(Agent& to, PartArrival arrival) {
     if (judges_ && simulation_.topology.routes.has_card(to.host)) downlink.bodies.insert(key);
     return driver_.hand_over(to, {message.id, message.body}, DropReason::host_off);
   }
+
+  if (is_new) incoming->outage = to.outage;
 
   // The report that its sender has stopped can overtake a delayed head.
   if (part.is_head() && is_new != (arrival.stage == Stage::travelling)) return downlink.bodies.erase(key);

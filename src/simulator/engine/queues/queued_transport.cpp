@@ -79,6 +79,21 @@ void QueuedTransport::handle(const QueueEntry& entry) {
   }
 }
 
+void QueuedTransport::prefetch(int level, AgentId id, AccessDirection direction) const {
+  const AgentQueues* queues = simulation_.network.agent_queues[index(id)].get();
+  if (!queues) return;
+
+  if (direction == AccessDirection::down) {
+    if (level == 0) return prefetch_bytes(&queues->incoming, sizeof(IncomingLink));
+    queues->incoming.bodies.prefetch();
+    queues->incoming.link.prefetch();
+  } else {
+    if (level == 0) return prefetch_bytes(&queues->outgoing, sizeof(OutgoingLink));
+    queues->outgoing.bundles.prefetch();
+    queues->outgoing.link.prefetch();
+  }
+}
+
 void QueuedTransport::lose_unsent(Time now, Agent& from, Time at, const FaultSources& crash) {
   now_ = now;
   if (at == now) return drop_unsent(from, from.messages, crash);

@@ -75,11 +75,14 @@ class QueuedTransport {
   QueueEntry store(LinkParcel&& parcel);
   /// Handles an event at an agent for which QueueEntry::is_of_queues() holds.
   void handle(const QueueEntry& entry);
-  /// Takes a part that has come without a parcel. `feed` is the time from its first bit to its last, if it can trickle.
-  void receive_part(Time now, Agent& to, const Carried& part, std::optional<Duration> feed);
+  /// Takes a part that has come without a parcel. `feed` is the time from the first bit of a last packet to its last.
+  void receive_part(Time now, Agent& to, const Carried& part, Duration feed);
   /// Takes a packet whose last bit arrives now. Returns when it is through, or kNever if this object will deliver it.
   /// Requires Agent::receives_bodies.
   Time pass_beside_bodies(Time now, Agent& to, const Carried& message, std::uint64_t bytes, Time first_bit);
+
+  /// Begins to load the state of one direction of an agent's link: at level 0 the object, and at level 1 its lists.
+  void prefetch(int level, AgentId id, AccessDirection direction) const;
 
   /// A crash at `at`, which may lie ahead, loses the messages that the agent has sent so far and that have not left.
   void lose_unsent(Time now, Agent& from, Time at, const FaultSources& crash);
@@ -151,7 +154,7 @@ class QueuedTransport {
   void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
   std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving, Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
-  void on_part(Agent& to, PartArrival arrival);
+  void on_part(Agent& to, PartArrival& arrival);
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;
   std::optional<DropReason> judge_last_packet(const Agent& to, const PartArrival& last, const IncomingBody& incoming);
   void hold_back(const Agent& to, const PartArrival& arrival, Duration delay, LinkParcel::Stage stage);

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/containers/prefetch.hpp"
+
 namespace conclave {
 
 /// Empties a list, and frees its memory if that is large. Otherwise every link would keep that of its longest queue.
@@ -41,6 +43,21 @@ class SlotList {
     items_[slot] = std::move(item);
     return slot;
   }
+
+  /// The same for a default item, which it makes in place.
+  std::uint32_t add_default() {
+    if (free_.empty()) {
+      items_.emplace_back();
+      return static_cast<std::uint32_t>(items_.size() - 1);
+    }
+
+    const std::uint32_t slot = free_.back();
+    free_.pop_back();
+    return slot;
+  }
+
+  /// Begins to load the first slot, which is the only one that a quiet link uses.
+  void prefetch() const { prefetch_bytes(items_.data(), sizeof(Item)); }
 
   /// After the last removal, the slots ascend from 0 again.
   void remove(std::uint32_t slot) {

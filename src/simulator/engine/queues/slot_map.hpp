@@ -36,12 +36,19 @@ class SlotMap {
   Mapped* find(const Key& key) { return const_cast<Mapped*>(std::as_const(*this).find(key)); }
 
   /// Keeps an existing value. Returns the slot of the key, and whether it is new.
-  std::pair<std::uint32_t, bool> insert(const Key& key, Mapped value = {}) {
+  std::pair<std::uint32_t, bool> insert(const Key& key, Mapped value) {
+    const std::pair<std::uint32_t, bool> inserted = insert(key);
+    if (inserted.second) at_slot(inserted.first) = std::move(value);
+    return inserted;
+  }
+  std::pair<std::uint32_t, bool> insert(const Key& key) {
     if (const std::uint32_t known = slot_of(key); known != kNone) return {known, false};
     if (2 * size() >= buckets_.size()) grow();
 
-    const std::uint32_t slot = entries_.add({key, std::move(value)});
-    chain(slot);
+    const std::uint32_t slot = entries_.add_default();
+    Entry& entry = entries_[slot];
+    entry.next = std::exchange(buckets_[bucket_of(key)], slot);
+    for (std::size_t i = 0; i < kWords; i++) entry.key[i] = key[i];
     return {slot, true};
   }
   Mapped& operator[](const Key& key) { return at_slot(insert(key).first); }
@@ -69,6 +76,12 @@ class SlotMap {
     SlotMap rest;
     for (const std::uint32_t slot : kept) rest.insert(entries_[slot].key, std::move(entries_[slot].value));
     *this = std::move(rest);
+  }
+
+  /// As in SlotList.
+  void prefetch() const {
+    entries_.prefetch();
+    prefetch_bytes(buckets_.data());
   }
 
   void clear() {

@@ -265,7 +265,21 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const SingleMessage* const message = is_single(entry) ? &messages_[entry.slot] : nullptr;
     if (kStage == 0) prefetch_bytes(&left_[agents_.rank(entry.agent)]);
     if (kStage == 0 && message) prefetch_bytes(message);
+    if (kStage > 0 && (message ? MessagePart::may_have(message->bytes) : entry.is_of_queues())) [[unlikely]]
+      return prefetch_for_queues<kStage>(entry, message);
     prefetcher_.prefetch<kStage>(entry, kStage > 0 && message ? message->body.get() : nullptr);
+  }
+  /// The same for a part, and for an event of the agent's own link. Most of them need that link, but no step.
+  template <int kStage>
+  [[gnu::noinline]] void prefetch_for_queues(const QueueEntry& entry, const SingleMessage* message) const {
+    const bool is_sending = entry.what == Occurrence::transport && QueueEvent{entry.copy} == QueueEvent::sending;
+    if (kStage <= 2 && queues_)
+      queues_->prefetch(kStage - 1, entry.agent, is_sending ? AccessDirection::up : AccessDirection::down);
+
+    const Record* body = message ? message->body.get() : nullptr;
+    if (is_sending || (message && message->bytes == 0)) return prefetch_record(kStage == 1 ? body : nullptr);
+    if (const MessagePart* part = kStage > 1 && body ? MessagePart::of(*body) : nullptr) body = part->message.body.get();
+    prefetcher_.prefetch<kStage>(entry, body);
   }
   [[gnu::noinline]] void prefetch_steps(std::size_t at) const {
     constexpr std::size_t kEntriesAhead = 12;
@@ -347,7 +361,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     let_through(left, ends_);
     landed_ = 0;
     for (;;) {
-      if (landed_ < found_.size()) land(self, left);
+      if (landed_ < found_.size()) land(self, left, true);
       PendingArrivalQueue* next = next_of_broadcasts();
       if (next && !own_first(self, next->front())) {
         hand_on(self, *next);
@@ -369,13 +383,15 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   /// Puts what arrives before the next thing of the agent's own on its link. Requires that something is left to arrive.
-  void land(Agent& to, Left& left) {
-    const Time own = next_own();
+  /// `may_step` is false while the agent takes inputs from its inbox.
+  void land(Agent& to, Left& left, bool may_step) {
     if (is_part(found_.slot(landed_))) [[unlikely]] {
-      landed_ = land_each(to, left, own);
+      if (may_step && pending_.empty() && lost_.empty() && left.empty()) receive_parts(to);
+      landed_ = land_each(to, left, next_own());
       return;
     }
 
+    const Time own = next_own();
     const bool steady = !simulation_.topology.outages.any() && !simulation_.network.trickles &&
                         !simulation_.network.link_faults.cuts() && !to.receives_bodies && !one_by_one_;
     if (steady) landed_ = land_steadily(to, left, own);
@@ -390,6 +406,21 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Broadcast& part = state_.broadcasts[slot];
     const std::uint32_t message = store(part.body, part.id.departed, part.bytes, Feed{state_.turns[slot]});
     own_.push(part.id.entry(Occurrence::arrival, at, to.id, message));
+  }
+
+  /// Handles the parts that come next, up to the next thing of the agent's own. Requires that no broadcast has landed
+  /// ahead of time.
+  [[gnu::noinline]] void receive_parts(Agent& to) {
+    while (landed_ < found_.size() && is_part(found_.slot(landed_))) {
+      const Time at = found_.time(landed_), own = next_own();
+      const std::uint32_t slot = found_.slot(landed_);
+      if (at >= own && (at > own || !arrival_first(to, at, slot))) return;
+
+      landed_++;
+      now_ = at;
+      const Broadcast& part = state_.broadcasts[slot];
+      receive(to, carried(part), part.bytes, [&] { return Feed{state_.turns[slot]}; }, false, std::nullopt);
+    }
   }
 
   /// Returns how many have landed by then.
@@ -595,7 +626,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Delivers broadcasts from the front of the inbox: at least one, and further ones up to the horizon. Requires that
   /// the agent has just become free.
   [[gnu::noinline]] void deliver_queued(Agent& self) {
-    if (landed_ < found_.size()) land(self, left_[agents_.rank(self.id)]);
+    if (landed_ < found_.size()) land(self, left_[agents_.rank(self.id)], false);
     std::uint64_t queued = self.inbox.front().of.number;
     for (bool due = true; queued > 0; due = self.busy_until < horizon()) {
       if (const std::size_t counted = self.absorber ? count_queued(self, queued) : 0) {
