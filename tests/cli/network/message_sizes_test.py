@@ -18,6 +18,7 @@ Link = tuple[int, str, float]  # Its place on a route, its name, and its nanosec
 PACKET_BYTES = 1500
 HEADER_BYTES = 88
 PLATFORMS = ["star", "uneven", "hosts", "regions"]
+BYSTANDER = {"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}
 
 
 class Copy(NamedTuple):
@@ -217,13 +218,15 @@ class Cuts(MessageSizes):
                     "outages": [{"link": "host-0.link", "at": "200ms", "until": "300ms"}]}
         scenario["agents"][0]["access_link"] = {"download": "10Mbps"}
 
-        second, other = self.deliveries(scenario)
-        self.assertEqual((2, 1), (second.sender, second.number))
-        self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
-        self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
+        for neighbours in [], [{**BYSTANDER, "access_link": {"download": "10Mbps"}}]:
+            with self.subTest(neighbours=neighbours):
+                second, other = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+                self.assertEqual((2, 1), (second.sender, second.number))
+                self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
+                self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
 
     def test_a_body_from_beyond_the_range_takes_no_share(self) -> None:
-        for neighbours in [], [{"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}]:
+        for neighbours in [], [BYSTANDER]:
             scenario = {**self.uploads("30ms"), "network": {"range": {"within": 100}}}
             for agent, group in enumerate(scenario["agents"]):
                 group["places"] = {"at": [[500 if agent in (2, 4) else 0, 0]]}
@@ -245,8 +248,7 @@ class Bystanders(MessageSizes):
     """An idle agent on the receiver's host makes the link of that host a shared one."""
 
     def with_and_without_bystander(self, scenario: Json) -> list[list[Copy]]:
-        bystander = {"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}
-        return [self.deliveries({**scenario, "agents": scenario["agents"] + more}) for more in ([], [bystander])]
+        return [self.deliveries({**scenario, "agents": scenario["agents"] + more}) for more in ([], [BYSTANDER])]
 
     def test_link_faults_act_before_the_link_of_the_receiving_host(self) -> None:
         faults = [{"link": "loss", "probability": "50%"}, {"link": "slow", "by": "500ms", "probability": "50%"}]

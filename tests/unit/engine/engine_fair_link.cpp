@@ -62,6 +62,26 @@ class FairLinkBench {
 
 }  // namespace
 
+TEST_CASE("a FairLink lets a pair move up when its body in service is removed") {
+  FairLinkBench bench;
+  bench.add(1, 11'500, bench.add(0, 101'500));
+  bench.add(2, 101'500);
+  bench.run_until(2ms);
+
+  const std::vector<FairLink::ServedBody> served = bench.link.served_bodies();
+  REQUIRE(served.size() == 2);
+  const FairLink::Tag saved = served.front().end - bench.link.present(0, 0);
+  bench.link.remove_packets_if([](std::uint32_t item) { return item == 0; });
+  bench.link.retag(
+      [&](FairLink::Tag tag, FairLink::BodyId, std::uint32_t item) { return item == 1 ? tag - saved : tag; });
+  bench.link.remove_bodies_if([](FairLink::BodyId, std::uint32_t item) { return item == 0; });
+  bench.run_until(1s);
+
+  // The pair still waits for the share of the last packet that it has lost.
+  CHECK(bench.through.at(1) == 2ms + 1500us + 2 * 10ms + 1500us);
+  CHECK(bench.through.at(2) == 1ms + 11'500us + 101'500us);
+}
+
 TEST_CASE("a fair link gives pairs equal shares, and keeps the messages of a pair in order") {
   FairLinkBench bench;
   bench.add(2, 100, bench.add(1, 11'500));

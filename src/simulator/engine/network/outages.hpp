@@ -60,15 +60,25 @@ struct OutageSchedule {
   bool any() const { return !hosts.empty() || !links.empty(); }
 };
 
-/// True if a link is off at any instant of [from, until]. An outage names the link, or the pair that it is a half of.
-inline bool is_link_off(const OutageSchedule& outages, const std::string& link, Time from, Time until) {
-  if (outages.links.empty()) return false;
-  const auto is_named = [&](const std::string& name) {
+/// The first outage of a link that ends after this time, or nullptr. An outage names the link, or the pair that it is a
+/// half of.
+inline const Outage* next_link_outage(const OutageSchedule& outages, const std::string& link, Time time) {
+  if (outages.links.empty()) return nullptr;
+  const auto next_of = [&](const std::string& name) {
     const auto found = outages.links.find(name);
-    return found != outages.links.end() && off_during(found->second, from, until);
+    return found == outages.links.end() ? nullptr : first_ending_after(found->second, time);
   };
+
   const bool is_half = link.ends_with("_UP") || link.ends_with("_DOWN");
-  return is_named(link) || (is_half && is_named(link.substr(0, link.rfind('_'))));
+  const Outage* own = next_of(link);
+  const Outage* of_pair = is_half ? next_of(link.substr(0, link.rfind('_'))) : nullptr;
+  return !own || (of_pair && of_pair->from < own->from) ? of_pair : own;
+}
+
+/// True if a link is off at any instant of [from, until].
+inline bool is_link_off(const OutageSchedule& outages, const std::string& link, Time from, Time until) {
+  const Outage* next = next_link_outage(outages, link, from);
+  return next && next->from <= until;
 }
 
 }  // namespace conclave

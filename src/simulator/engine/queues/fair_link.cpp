@@ -118,7 +118,8 @@ void FairLink::spend(Duration step, bool reaches_turn) {
     return;
   }
 
-  top.virtual_time = reaches_turn ? top.turns.front().tag : top.virtual_time + share_of_work(work_at(spare()), top.weight);
+  top.virtual_time =
+      reaches_turn ? top.turns.front().tag : top.virtual_time + share_of_work(work_at(spare()), top.weight);
   work_left_ -= work_at(capacity_);
   busy_ += Tag{step.count()} << kTagBits;
   if (top_ > 0) paused_ += step;
@@ -465,24 +466,31 @@ void FairLink::remove_bodies_if(const std::function<bool(BodyId, std::uint32_t)>
   settle();
 }
 
-void FairLink::retag(const std::function<Tag(Tag, std::uint32_t, bool)>& tag_of) {
-  for (Turn& turn : lowest_.turns) {
-    if (turn.is_packet()) {
-      turn.tag = tag_of(turn.tag, turn.id, true);
-    } else if (Body& body = bodies_[turn.id]; body.version == turn.version && body.state == State::waiting) {
-      turn.tag = tag_of(turn.tag, body.item, false);
-      body.end = turn.tag + body.rest;
+void FairLink::retag(const std::function<Tag(Tag, BodyId, std::uint32_t)>& tag_of) {
+  const auto highest = static_cast<std::uint8_t>(higher_.size());
+  for (std::uint8_t priority = 0; priority <= highest; priority++) {
+    std::vector<Turn>& turns = level(priority).turns;
+    for (Turn& turn : turns) {
+      if (turn.is_packet()) {
+        turn.tag = tag_of(turn.tag, kNoBody, turn.id);
+      } else if (Body& body = bodies_[turn.id]; body.version == turn.version && body.state == State::waiting) {
+        turn.tag = tag_of(turn.tag, turn.id, body.item);
+        body.end = turn.tag + body.rest;
+      }
     }
+    std::make_heap(turns.begin(), turns.end());
   }
-  std::make_heap(lowest_.turns.begin(), lowest_.turns.end());
   settle();
 }
 
-std::vector<FairLink::ClosedBody> FairLink::closed_bodies() const {
-  std::vector<ClosedBody> closed;
-  for (const Body& body : bodies_)
-    if (body.state == State::sharing && body.open == 0) closed.push_back({body.item, body.end});
-  return closed;
+std::vector<FairLink::ServedBody> FairLink::served_bodies() const {
+  std::vector<ServedBody> served;
+  for (const BodyId id : bodies()) {
+    const Body& body = bodies_[id];
+    if (body.state == State::sharing || body.state == State::paced)
+      served.push_back({id, body.item, body.open > 0, body.open > 0 ? 0 : body.end});
+  }
+  return served;
 }
 
 std::vector<FairLink::BodyId> FairLink::bodies() const {

@@ -48,10 +48,11 @@ class FairLink {
     bool is_slowed;            ///< True if the body ends later here than at the link before.
   };
 
-  /// A body in service whose last packets have all come.
-  struct ClosedBody {
+  struct ServedBody {
+    BodyId id;
     std::uint32_t item;
-    Tag end;
+    bool is_open;
+    Tag end;  ///< An open body has none, because nothing of its pair can wait for it.
   };
 
   /// For how long bodies will keep the link busy between clock() and some time, and when that ends.
@@ -119,9 +120,11 @@ class FairLink {
   /// Both remove what the function selects. The bodies need not be open. The owner must forget the tags of their pairs.
   void remove_bodies_if(const std::function<bool(BodyId id, std::uint32_t item)>& is_removed);
   void remove_packets_if(const std::function<bool(std::uint32_t item)>& is_removed);
-  /// Lowers the tags of the bodies and packets of priority 0 that wait. The function returns the new tag.
-  void retag(const std::function<Tag(Tag tag, std::uint32_t item, bool is_packet)>& tag_of);
-  std::vector<ClosedBody> closed_bodies() const;
+  /// Lowers the tags of the bodies and packets that wait. The function returns the new one, and gets kNoBody for a
+  /// packet.
+  void retag(const std::function<Tag(Tag tag, BodyId body, std::uint32_t item)>& tag_of);
+  /// The bodies that are paced or share.
+  std::vector<ServedBody> served_bodies() const;
   /// The items of the packets that wait, in no particular order.
   std::vector<std::uint32_t> packets() const;
   /// The bodies that wait or are open.

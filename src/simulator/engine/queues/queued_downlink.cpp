@@ -237,8 +237,8 @@ void QueuedTransport::drop_cut_bodies(Agent& to) {
   FairLink& link = open_downlink(to, now_).link;
   std::set<IncomingLink::Bodies::Key> cut;
   std::map<std::uint64_t, FairLink::Tag> ends;  // The key is the sender.
-  for (const FairLink::ClosedBody& body : link.closed_bodies()) {
-    if (downlink.bodies.at_slot(body.item).began >= now_) continue;
+  for (const FairLink::ServedBody& body : link.served_bodies()) {
+    if (body.is_open || downlink.bodies.at_slot(body.item).began >= now_) continue;
     const IncomingLink::Bodies::Key& key = downlink.bodies.key_at(body.item);
     cut.insert(key);
     ends[key.back()] = std::max(ends[key.back()], body.end);
@@ -258,7 +258,8 @@ void QueuedTransport::drop_cut_bodies(Agent& to) {
   };
   for (const auto& [sender, end] : ends)
     if (FairLink::Tag* tag = downlink.tags.find({sender})) *tag = moved_up(*tag, sender);
-  link.retag([&](FairLink::Tag tag, std::uint32_t slot, bool is_packet) {
+  link.retag([&](FairLink::Tag tag, FairLink::BodyId body, std::uint32_t slot) {
+    const bool is_packet = body == FairLink::kNoBody;
     return moved_up(tag, is_packet ? index(downlink.waiting[slot].id.from) : downlink.bodies.key_at(slot).back());
   });
   link.remove_bodies_if(

@@ -23,7 +23,8 @@ void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
   if (parcel.stage == LinkParcel::Stage::check) return on_check(to, parcel);
   if (!parcel.part) return on_packet(to, std::move(parcel));
 
-  PartArrival arrival{*parcel.part, parcel.body, parcel.left - parcel.head, parcel.alone, parcel.left, parcel.lost,
+  PartArrival arrival{*parcel.part, parcel.body,  parcel.left - parcel.head,
+                      parcel.alone, parcel.left,  parcel.lost,
                       parcel.stage, parcel.delay, parcel.ruling ? &*parcel.ruling : nullptr};
   on_part(to, arrival);
 }
@@ -79,7 +80,8 @@ void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t 
 std::optional<DropReason> QueuedTransport::outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
                                                            Duration delay) const {
   if (!simulation_.topology.outages.any()) return std::nullopt;
-  return loss(simulation_.topology, simulation_.agents[id.from], to, {id.departed, leaving.from, leaving.until, now_ - delay});
+  return loss(simulation_.topology, simulation_.agents[id.from], to,
+              {id.departed, leaving.from, leaving.until, now_ - delay});
 }
 
 /// Requires that the message has arrived, so that its times are in the past.
@@ -96,8 +98,7 @@ std::optional<DropReason> QueuedTransport::loss_by_distance(const RadioCopy* rad
 void QueuedTransport::receive_part(Time now, Agent& to, const Carried& carried, Duration feed) {
   now_ = now;
   const MessagePart& part = *MessagePart::of(*carried.body);
-  PartArrival arrival{part, carried.body, part.is_last_packet() ? feed : Duration(), part.alone,
-                      now};
+  PartArrival arrival{part, carried.body, part.is_last_packet() ? feed : Duration(), part.alone, now};
 
   // Only the link rules need the time on the sender's clock.
   if (judges_) {

@@ -152,7 +152,8 @@ class QueuedTransport {
   void on_packet(Agent& to, LinkParcel&& packet);
   Ruling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
   void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
-  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving, Duration delay) const;
+  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
+                                            Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
   void on_part(Agent& to, PartArrival& arrival);
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;

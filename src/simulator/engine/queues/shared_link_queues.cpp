@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "simulator/engine/agents/agent_process.hpp"
@@ -237,6 +239,7 @@ void SharedLinks::pass_on(Link& link, const FairLink::Estimate& estimate) {
     const Time began = head.head + head.latency_before;
     link.beginnings[{head.id.from, head.id.number, head.to}] = began;
     if (is_off(link, head, {began, began})) head.lost = DropReason::link_off;
+    expect_outage(link, began);
   }
   move_on(slot);
 }
@@ -412,6 +415,51 @@ void SharedLinks::sweep(Link& link) {
     link.waiting_bytes -= parcels_[slot].bytes_on_links();
     discard_if_stopped(slot);
   }
+  wake(link);
+}
+
+// Outages.
+
+/// Schedules an event for the end of the link's next outage.
+void SharedLinks::expect_outage(Link& link, Time after) {
+  if (link.id >= kFirstLimit) return;
+  const Topology& topology = simulation_.topology;
+  const Outage* next = next_link_outage(topology.outages, topology.routes.trunks[link.id].link, after);
+  if (!next || next->until == kNever || std::exchange(link.back_at, next->until) == next->until) return;
+  events_.push({.time = std::max(next->until - link.offset, now_), .what = kLinkIsBack, .source = link.id});
+}
+
+/// Removes the bodies that the link was carrying in an outage, and lets their pairs move up. Their last packets still
+/// pass, and report the loss.
+void SharedLinks::remove_cut_bodies(Link& link) {
+  catch_up(link);
+  std::set<FairLink::BodyId> cut;
+  std::map<SlotMap<2, PairState>::Key, FairLink::Tag> ends;
+  for (const FairLink::ServedBody& body : link.queue.served_bodies()) {
+    const LinkParcel& head = link.heads[body.id];
+    const auto began = link.beginnings.find({head.id.from, head.id.number, head.to});
+    if (began == link.beginnings.end() || !is_off(link, head, {began->second, now_ + link.offset})) continue;
+
+    cut.insert(body.id);
+    if (body.is_open) {
+      link.pairs.find(body_key(head, head.to))->body = FairLink::kNoBody;
+    } else {
+      FairLink::Tag& end = ends[pair_key(head, head.to)];
+      end = std::max(end, body.end);
+    }
+  }
+
+  const auto moved_up = [&](FairLink::Tag tag, const SlotMap<2, PairState>::Key& key, std::uint8_t priority) {
+    const auto end = ends.find(key);
+    return end != ends.end() && tag >= end->second ? tag - end->second + link.queue.present(0, priority) : tag;
+  };
+  for (const auto& [key, end] : ends)
+    if (PairState* pair = link.pairs.find(key)) pair->tag = moved_up(pair->tag, key, pair->priority);
+  link.queue.retag([&](FairLink::Tag tag, FairLink::BodyId body, std::uint32_t slot) {
+    const LinkParcel& parcel = body == FairLink::kNoBody ? parcels_[slot] : link.heads[body];
+    return moved_up(tag, pair_key(parcel, parcel.to), priority_at_link(parcel));
+  });
+  link.queue.remove_bodies_if([&](FairLink::BodyId body, std::uint32_t) { return cut.contains(body); });
   wake(link);
 }
 

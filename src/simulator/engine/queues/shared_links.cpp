@@ -87,6 +87,8 @@ void SharedLinks::run(Time ends, SharedLinkOutput& output) {
       on_due(link_at(event.source));
     } else if (event.what == kLinkIsSwept) {
       sweep(link_at(event.source));
+    } else if (event.what == kLinkIsBack) {
+      remove_cut_bodies(link_at(event.source));
     } else {
       on_stop(AgentId{event.source});
     }

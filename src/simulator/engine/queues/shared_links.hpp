@@ -98,8 +98,9 @@ class SharedLinks {
 
  private:
   // The kinds of events, in the order in which those of one instant are handled.
-  static constexpr Occurrence kSenderStops = Occurrence::alarm, kLinkIsSwept = Occurrence::reset,
-                              kParcelArrives = Occurrence::arrival, kLinkIsDue = Occurrence::ready;
+  static constexpr Occurrence kLinkIsBack = Occurrence::outage_ends, kSenderStops = Occurrence::alarm,
+                              kLinkIsSwept = Occurrence::reset, kParcelArrives = Occurrence::arrival,
+                              kLinkIsDue = Occurrence::ready;
   /// The values of LinkParcel::link from here on stand for the limits of senders.
   static constexpr std::uint32_t kFirstLimit = 1U << 31;
 
@@ -129,13 +130,13 @@ class SharedLinks {
     std::set<std::pair<AgentId, std::uint64_t>> transfers{};
     /// When the link began to carry each body, by its sender, number and receiver. Only outages of links need it.
     std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Time> beginnings{};
+    Time back_at = kNever;  ///< The end of the latest outage that has an event.
 
     /// Requires an empty queue.
     void forget_pairs() {
       pairs.clear();
       clear_and_trim(heads);
       transfers.clear();
-      beginnings.clear();
     }
   };
   /// The latest times at which parcels of a pair reach their receiver.
@@ -205,6 +206,8 @@ class SharedLinks {
   void sweep_at(Time time, const Link& link);
   void sweep_after_stop(const Link& link, AgentId sender);
   void sweep(Link& link);
+  void expect_outage(Link& link, Time after);
+  void remove_cut_bodies(Link& link);
 
   Simulation& simulation_;
   const Colocation colocation_;

@@ -278,7 +278,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
     const Record* body = message ? message->body.get() : nullptr;
     if (is_sending || (message && message->bytes == 0)) return prefetch_record(kStage == 1 ? body : nullptr);
-    if (const MessagePart* part = kStage > 1 && body ? MessagePart::of(*body) : nullptr) body = part->message.body.get();
+    if (const MessagePart* part = kStage > 1 && body ? MessagePart::of(*body) : nullptr)
+      body = part->message.body.get();
     prefetcher_.prefetch<kStage>(entry, body);
   }
   [[gnu::noinline]] void prefetch_steps(std::size_t at) const {
@@ -419,7 +420,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
       landed_++;
       now_ = at;
       const Broadcast& part = state_.broadcasts[slot];
-      receive(to, carried(part), part.bytes, [&] { return Feed{state_.turns[slot]}; }, false, std::nullopt);
+      receive(
+          to, carried(part), part.bytes, [&] { return Feed{state_.turns[slot]}; }, false, std::nullopt);
     }
   }
 
