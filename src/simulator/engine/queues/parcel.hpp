@@ -53,7 +53,7 @@ struct BatchedBroadcast {
 };
 
 /// What the link rules have decided about a packet or a head before the card of its receiver.
-struct Ruling {
+struct LinkRuling {
   TimeWindow leaving;  ///< The times for which they have decided, on the sender's clock.
   Fate fate;
 };
@@ -99,7 +99,7 @@ struct LinkParcel {
   bool is_past_rules = false;
   bool has_detour = false;  ///< True if the rules have lost or delayed it.
   Duration delay{};         ///< The part of `position` that link rules have added.
-  std::optional<Ruling> ruling{};
+  std::optional<LinkRuling> ruling{};
 
   // Only a batch has these. Its copies are through at even intervals from `first_left` to `left`, unless the sender's
   // own link lets them go later.

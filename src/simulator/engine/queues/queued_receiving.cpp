@@ -60,7 +60,7 @@ void QueuedTransport::on_packet(Agent& to, LinkParcel&& packet) {
   driver_.receive(to, {packet.id, packet.body}, packet.bytes, feed, packet.lost);
 }
 
-Ruling QueuedTransport::rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const {
+LinkRuling QueuedTransport::rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const {
   const LinkFaults& faults = simulation_.network.link_faults;
   return {leaving, faults.any() ? faults.judge(message, id.envelope(to, leaving.from, leaving.until)) : Fate()};
 }

@@ -100,7 +100,7 @@ class QueuedTransport {
     std::optional<DropReason> lost{};
     LinkParcel::Stage stage = LinkParcel::Stage::travelling;
     Duration delay{};  ///< This field and the next are as in LinkParcel.
-    const Ruling* ruling = nullptr;
+    const LinkRuling* ruling = nullptr;
   };
 
   AgentQueues& queues_of(const Agent& agent) {
@@ -150,7 +150,7 @@ class QueuedTransport {
   // queued_receiving.cpp
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
-  Ruling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
+  LinkRuling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
   void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
   std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
                                             Duration delay) const;

@@ -2,9 +2,9 @@
 //
 // They act before the link of the receiver's host, whether the receiver has that link to itself or not. So a copy that
 // they lose takes no time of the card, a delayed one comes to it later, and the duplicates of a packet pass it too.
-// A packet or a head carries the Ruling to its receiver, which records it. The other parts follow their head.
+// A packet or a head carries the LinkRuling to its receiver, which records it. The other parts follow their head.
 //
-// The copies of a batch that no rule affects stay a batch, and carry no Ruling.
+// The copies of a batch that no rule affects stay a batch, and carry no LinkRuling.
 
 #include <utility>
 
@@ -81,7 +81,7 @@ void SharedLinks::apply_rules(std::uint32_t slot) {
   enter_link(slot);
 }
 
-/// Gives a packet or a head its Ruling.
+/// Gives a packet or a head its LinkRuling.
 SharedLinks::Detour SharedLinks::rule_on(LinkParcel& parcel) {
   const TimeWindow leaving{parcel.part ? parcel.left : parcel.head, parcel.left};
   const Record& message = parcel.part ? *parcel.part->message.body : *parcel.body;
