@@ -56,7 +56,7 @@ TEST_CASE("subordinates: a batch system learns of new assignments and exclusions
   subordinates.note_window_change();
   subordinates.note_held(agent(3), {}, {});
   CHECK(subordinates.changed().empty());
-  CHECK(subordinates.assign(agent(1), {.order = share(LoneManager::order(0))}));
+  subordinates.assign(agent(1), {.order = share(LoneManager::order(0))});
   subordinates.exclude(agent(2));
   CHECK((subordinates.changed() == std::set{agent(1), agent(2)}));
 

@@ -78,17 +78,19 @@ TEST_CASE("team tasks: a reorganisation notices an assignment that has bypassed 
   CHECK_THROWS_AS(manager.team.reset(manager.view, LoneManager::flat(1), {}), std::logic_error);
 }
 
-TEST_CASE("team tasks: the count allows for a task that goes again to the holder of its redundant copy") {
+TEST_CASE("team tasks: a task that goes again to the holder of its redundant copy replaces that copy") {
   LoneManager manager(2, {.recalls = false});
   double_first_task(manager);
   CHECK(manager.finish(0, 2));
   manager.team.subordinates().exclude(agent(2));
   manager.enqueue_first(1);
-  manager.dispatch();
+  CHECK(manager.dispatch() == LoneManager::Receivers{{0, 1}});
+  CHECK(manager.team.tasks().given() == 1);
+  CHECK(manager.subordinate(1).record.given.cores() == 1);
 
-  CHECK(manager.team.tasks().queue().empty());
-  CHECK(manager.subordinate(1).record.given.size() == 1);
-  CHECK_NOTHROW(manager.team.reset(manager.view, LoneManager::flat(2), {}));
+  CHECK(manager.finish(0, 1));
+  CHECK(manager.team.tasks().given() == 0);
+  CHECK(manager.team.tasks().held().empty());
 }
 
 TEST_CASE("team tasks: a subordinate that joins keeps the tasks that it has, and loses the others") {

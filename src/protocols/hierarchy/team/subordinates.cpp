@@ -178,12 +178,9 @@ void Subordinates::note_window_change() {
   for (const auto& [agent, subordinate] : all_) estimates_.unmark(agent);
 }
 
-bool Subordinates::assign(AgentId agent, TaskAssignment assignment) {
-  BranchAssignments& given = all_.at(agent).record.given;
-  const std::size_t before = given.size();
-  given.assign(std::move(assignment));
+void Subordinates::assign(AgentId agent, TaskAssignment assignment) {
+  all_.at(agent).record.given.assign(std::move(assignment));
   note_change(agent);
-  return given.size() > before;
 }
 
 TaskAssignment Subordinates::unassign(AgentId agent, TaskName name, Ending ending) {

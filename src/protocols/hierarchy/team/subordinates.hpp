@@ -93,8 +93,8 @@ class Subordinates {
   bool has_room(const Subordinate& subordinate, const HierarchyDelegate& order) const;
   /// Call this after a change of the window in the rules.
   void note_window_change();
-  /// Adds an assignment. Returns false if the subordinate has one of that task already, which then stays.
-  bool assign(AgentId agent, TaskAssignment assignment);
+  /// Adds an assignment. Requires that the subordinate has none of that task.
+  void assign(AgentId agent, TaskAssignment assignment);
   /// Ends an open assignment, and returns it.
   TaskAssignment unassign(AgentId agent, TaskName name, Ending ending);
   /// Returns an open assignment for the changes that BranchAssignments allows in place. No cache depends on those.

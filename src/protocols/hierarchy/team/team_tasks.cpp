@@ -116,6 +116,9 @@ std::vector<OrderPtr> TeamTasks::give_up(std::vector<OrderPtr> orders) {
 
 void TeamTasks::give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice) {
   CONCLAVE_ASSERT(in_charge_.contains(order->name));
+  // The subordinate may still have a redundant copy from an earlier execution, whose result would decide nothing.
+  if (subordinates_.at(agent).assignment(order->name)) take(view, agent, order->name, Subordinates::Ending::dropped);
+
   TaskAssignment assignment{.order = order,
                             .since = view.now,
                             .ended_bytes_at_start = deadlines_.ended_bytes(),
@@ -127,7 +130,7 @@ void TeamTasks::give(const View& view, AgentId agent, const OrderPtr& order, con
   deadlines_.note_possible_time(estimates_.at_slowest_contractor(choice.worker, choice.takes));
 
   given_++;
-  if (!subordinates_.assign(agent, std::move(assignment))) repeated_++;
+  subordinates_.assign(agent, std::move(assignment));
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
 
@@ -169,7 +172,7 @@ void TeamTasks::reset(const View& view, const std::vector<OrgNode>& nodes, const
   if (subordinates_.cores() > cores_before) queue_.drop_plans_of_jobs(in_charge_);
 
   // These checks visit all subordinates and copies, so only a step that does so anyway can afford them.
-  CONCLAVE_ASSERT(given_ == open_assignments(subordinates_) + repeated_);
+  CONCLAVE_ASSERT(given_ == open_assignments(subordinates_));
   CONCLAVE_ASSERT(std::ranges::includes(in_charge_, doubled_));
 }
 

@@ -31,7 +31,7 @@ namespace conclave {
 ///
 /// - Every waiting task is in charge, and so is the task of every assignment that is not redundant.
 /// - Every doubled task is in charge.
-/// - given() is the sum of the subordinates' open assignments, plus the repeated ones.
+/// - given() is the sum of the subordinates' open assignments.
 class TeamTasks {
  public:
   using OrderFilter = std::function<bool(const HierarchyDelegate&)>;
@@ -81,6 +81,7 @@ class TeamTasks {
   /// Ends the manager's charge of these tasks, and returns them.
   std::vector<OrderPtr> give_up(std::vector<OrderPtr> orders);
   /// Assigns a task to a subordinate, with the chosen worker of its branch. The order leaves at send_waiting().
+  /// The assignment replaces a redundant copy that the subordinate still has.
   void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
   /// Assigns a speculative copy. Requires a task that exactly one other subordinate is executing.
   void give_copy(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
@@ -150,9 +151,6 @@ class TeamTasks {
   std::set<TaskName> doubled_;
   /// The number of assignments that have been made and have not ended.
   std::size_t given_ = 0;
-  /// The part of `given_` that went to a subordinate which still had a redundant copy of the task. Such an assignment
-  /// has no record of its own, so it never ends.
-  std::size_t repeated_ = 0;
   /// The lowest and the highest priority of all tasks that have ever been assigned. While they are equal, no task has
   /// overtaken another.
   std::uint32_t lowest_priority_ = UINT32_MAX;

@@ -82,7 +82,7 @@ void TeamTasks::call_off_copies(const View& view, TaskName name, Epoch epoch, Ou
 }
 
 TaskAssignment TeamTasks::take(const View& view, AgentId agent, TaskName name, Subordinates::Ending ending) {
-  CONCLAVE_ASSERT(given_ > repeated_);
+  CONCLAVE_ASSERT(given_ > 0);
   TaskAssignment ended = subordinates_.unassign(agent, name, ending);
   given_--;
 

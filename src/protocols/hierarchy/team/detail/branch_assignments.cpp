@@ -7,10 +7,11 @@
 namespace conclave {
 
 void BranchAssignments::assign(TaskAssignment assignment) {
+  const TaskName name = assignment.order->name;
+  CONCLAVE_ASSERT(!tasks_.contains(name));
   assignment.ended_work_at_start = ended_work_;
   assigned_work_ += assignment.takes;
   count(assignment.order->task, Change::add);
-  const TaskName name = assignment.order->name;
   tasks_.emplace(name, std::move(assignment));
 }
 
@@ -21,14 +22,7 @@ BranchAssignments::iterator BranchAssignments::remove(iterator assignment) {
 }
 
 void BranchAssignments::carry_over() {
-  cores_ = 0;
-  memory_ = 0;
-  by_kind_.clear();
-  by_priority_.clear();
-  for (auto& [name, assignment] : tasks_) {
-    count(assignment.order->task, Change::add);
-    assignment.plan_outdated = true;
-  }
+  for (auto& [name, assignment] : tasks_) assignment.plan_outdated = true;
 }
 
 void BranchAssignments::restart_deadlines(Time now, std::uint64_t ended_bytes, TaskAssignments& overdue) {

@@ -21,8 +21,7 @@ class BranchAssignments {
 
   // Transitions.
 
-  /// Sets the assignment's `ended_work_at_start`. If the branch has the task already, the first record stays, and the
-  /// cores of the second count until carry_over().
+  /// Sets the assignment's `ended_work_at_start`. Requires that the branch does not have the task.
   void assign(TaskAssignment assignment);
   /// Ends an assignment, and returns the next one.
   iterator remove(iterator assignment);
