@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "core/field_access.hpp"
+#include "core/messages/bundled_messages.hpp"
 
 namespace conclave {
 
@@ -173,9 +174,7 @@ bool Moment::matches(const Record& message) const {
 
 bool is_or_encloses(const Record& message, const std::vector<const RecordType*>& kinds) {
   if (kinds.empty()) return true;
-  for (const Record* part = &message; part; part = part->enclosed())
-    if (std::find(kinds.begin(), kinds.end(), part->type) != kinds.end()) return true;
-  return false;
+  return any_part(message, [&](const Record& part) { return std::ranges::find(kinds, part.type) != kinds.end(); });
 }
 
 bool Moment::overlaps(const Moment& other) const {

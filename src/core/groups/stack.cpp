@@ -7,6 +7,7 @@
 
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/window_shortcut.hpp"
+#include "core/groups/own_layer.hpp"
 #include "core/groups/plan_reader.hpp"
 
 namespace conclave {
@@ -46,6 +47,8 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
   const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
   if (wraps && wraps->text == "protocol") return 0;
   if (traits_of(BehaviourKind::kName, behaviour.name).fault.alters_fields) {
+    // A protocol's own layer may bundle messages. Around further layers, the behaviour must reach their messages too.
+    if (stack.front() == kOwnLayerName) return stack.size() - 2;
     const auto is_opaque = [](const std::string& layer) { return traits_of(LayerKind::kName, layer).stack.opaque; };
     const auto opaque = std::find_if(stack.rbegin() + 1, stack.rend(), is_opaque);
     if (opaque != stack.rend()) return static_cast<std::size_t>(opaque - stack.rbegin()) - 1;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/messages/bundled_messages.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -11,7 +12,7 @@ namespace conclave {
 namespace {
 
 std::optional<Value> read_from_inside_out(const Record& message, const RecordPath& path) {
-  const Record* inner = message.enclosed();
+  const Record* inner = is_bundle(*message.type) ? message.forwarded_message(0) : message.enclosed();
   std::optional<Value> value = inner ? read_from_inside_out(*inner, path) : std::nullopt;
   return value ? value : path.read(message);
 }
@@ -33,12 +34,12 @@ bool MessageSelector::selects(const Record& message) const {
   if (!is_or_encloses(message, kinds_)) return false;
   if (!when_) return true;
 
-  for (const Record* part = &message; part; part = part->enclosed()) {
-    if (meets_conditions(*part)) return true;
-    for (std::size_t at = 0; const Record* forwarded = part->forwarded_message(at); at++)
+  return any_part(message, [this](const Record& part) {
+    if (meets_conditions(part)) return true;
+    for (std::size_t at = 0; const Record* forwarded = part.forwarded_message(at); at++)
       if (meets_conditions(*forwarded)) return true;
-  }
-  return false;
+    return false;
+  });
 }
 
 bool MessageSelector::meets_conditions(const Record& part) const {
@@ -50,15 +51,16 @@ bool MessageSelector::meets_conditions(const Record& part) const {
 }
 
 std::optional<Value> MessageSelector::read(const Record& message, const RecordPath& path) const {
-  for (const Record* part = &message; part; part = part->enclosed()) {
-    if (std::ranges::count(kinds_, part->type) == 0) continue;
-    if (std::optional<Value> value = path.read(*part)) return value;
-  }
-  return read_from_inside_out(message, path);
+  std::optional<Value> value;
+  const auto is_listed_with_field = [&](const Record& part) {
+    if (std::ranges::count(kinds_, part.type) > 0) value = path.read(part);
+    return value.has_value();
+  };
+  return any_part(message, is_listed_with_field) ? value : read_from_inside_out(message, path);
 }
 
 bool MessageSelector::passes_over(const Record& message, const RecordPath& path) const {
-  return kinds_.empty() && !read(message, path) && path.is_foreign_to(message.innermost());
+  return kinds_.empty() && !read(message, path) && path.is_foreign_to(first_content(message));
 }
 
 }  // namespace conclave

@@ -19,6 +19,7 @@
 #include "core/behaviour.hpp"
 #include "core/clock.hpp"
 #include "core/companion.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/promises.hpp"
 #include "core/stake.hpp"
 #include "core/timer_names.hpp"
@@ -65,11 +66,16 @@ class Committed final : public Companion {
   }
 
  protected:
+  /// A bundle needs agreement as a whole if one of its entries does.
+  bool needs_agreement(const Record& message) const {
+    return is_bundle(*message.type) ? messages_.matches(message) : messages_.contains(message.type);
+  }
+
   // The sender.
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const RecordPtr* body = body_of(wanted);
-    if (!body || !messages_.contains((*body)->type)) return out.put(wanted);
+    if (!body || !needs_agreement(**body)) return out.put(wanted);
     AddressedMessage message;
     message.to = receivers(wanted);
     message.body = *body;
@@ -102,7 +108,7 @@ class Committed final : public Companion {
     const auto* message = std::get_if<Message>(&input);
     if (message && message->body->as<CommittedMessage>())
       return on_committed(view, message->from, static_cast<const CommittedMessage&>(*message->body), out);
-    if (message && messages_.contains(message->body->type))
+    if (message && needs_agreement(*message->body))
       return refuse(message->from, *message->body, "no replica has answered for it", out);
     if (message) keep_answer(view, *message);
     // Replicas ignore what is numbered as something before it: a sender that has lost its memory goes on above.

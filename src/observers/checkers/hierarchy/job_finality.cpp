@@ -18,6 +18,7 @@
 #include "core/dispatch_to.hpp"
 #include "core/faults/delay_effects.hpp"
 #include "core/field_editor.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/text/wording.hpp"
 #include "observers/checkers/job_name.hpp"
 #include "words/hierarchy/events.hpp"
@@ -60,7 +61,8 @@ class JobFinality final : public Checker {
     if (!roster_.truthful(event.agent) || violation_) return;
     if (event.kind == EventKind::sent) return on_sent(event);
     if (const auto* fault = event.record->as<FaultInjected>();
-        fault && fault->message == kOrder && (fault->what == kMessageDelayed || fault->what == kMessageHeldBack))
+        fault && (fault->message == kOrder || fault->message == kBundle) &&
+        (fault->what == kMessageDelayed || fault->what == kMessageHeldBack))
       delaying_.insert(event.agent);
 
     dispatch_to(
@@ -87,6 +89,7 @@ class JobFinality final : public Checker {
 
  private:
   static constexpr std::string_view kOrder = "hierarchy_delegate";
+  static constexpr std::string_view kBundle = "hierarchy_bundle";
 
   struct Acceptance {
     std::uint64_t term = 0;
@@ -99,18 +102,24 @@ class JobFinality final : public Checker {
     if (job != accepted_.end() && started.epoch.term >= job->second.term) fail(event, "begins", started.job);
   }
 
-  /// An envelope may be a retransmission by a delivery layer, so only bare orders count.
+  /// An envelope may be a retransmission by a delivery layer, so only bare orders and bundles count.
   void on_sent(const Event& event) {
-    const auto root = begun_.find(event.agent);
-    if (root == begun_.end() || accepted_.empty() || !event.record || event.record->type->name != kOrder ||
+    if (!begun_.contains(event.agent) || accepted_.empty() || !event.record || event.record->enclosed() ||
         delaying_.contains(event.agent))
       return;
 
+    for_each_content(*event.record, [&](const Record& message) {
+      if (message.type->name == kOrder && !violation_) on_order(event, message);
+    });
+  }
+
+  void on_order(const Event& event, const Record& message) {
     OrderedTask order;
-    event.record->type->edit(*event.record, order);
+    message.type->edit(message, order);
+    const std::map<std::uint64_t, std::uint64_t>& terms = begun_.at(event.agent);
     const auto job = accepted_.find(order.job);
-    const auto term = root->second.find(order.job);
-    if (job != accepted_.end() && term != root->second.end() && term->second >= job->second.term)
+    const auto term = terms.find(order.job);
+    if (job != accepted_.end() && term != terms.end() && term->second >= job->second.term)
       fail(event, fmt::format("orders task {} of", order.task), order.job);
   }
 

@@ -18,6 +18,7 @@
 #include "core/field_access.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/hosting/work_control.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
 #include "core/results/run_cause.hpp"
@@ -433,10 +434,12 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   /// Messages of the work: what the prediction is about.
   void count_job_message(const Event& event) {
-    const std::string_view kind = kind_of(event);
-    if (kind != "hierarchy_delegate" && kind != "hierarchy_result" && kind != "hierarchy_report") return;
-    if (const auto job = event.record ? job_named_by(event.record->innermost()) : std::nullopt)
-      job_messages_[*job] += event.copy + 1;
+    if (!event.record) return;
+    for_each_content(*event.record, [&](const Record& message) {
+      const std::string_view kind = message.type->name;
+      if (kind != "hierarchy_delegate" && kind != "hierarchy_result" && kind != "hierarchy_report") return;
+      if (const auto job = job_named_by(message)) job_messages_[*job] += event.copy + 1;
+    });
   }
 
   /// Messages that exist only because places change hands.

@@ -7,6 +7,7 @@
 #include "core/assert.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/groups/executor_layer.hpp"
+#include "core/groups/own_layer.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "simulator/engine/agents/leader_history.hpp"
 #include "simulator/engine/platform/platform.hpp"
@@ -24,6 +25,7 @@ namespace {
 /// the name of the protocol, so they lie outside that.
 std::vector<std::string> element_names(const StackPlan& honest, const GroupSection& group) {
   std::vector<std::string> names = group.stack;
+  if (own_layer_depth(honest) > 0) names.emplace(names.end() - 1, kOwnLayerName);
   if (executor_layer_depth(honest) > 0) names.push_back(group.stack.back());
   if (names.size() == honest.layers.size() + 1) return names;
 

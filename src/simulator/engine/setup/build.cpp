@@ -12,6 +12,7 @@
 #include "core/estimates/relay_estimate.hpp"
 #include "core/estimates/remembering_estimate.hpp"
 #include "core/groups/executor_layer.hpp"
+#include "core/groups/own_layer.hpp"
 #include "core/groups/stack.hpp"
 #include "core/host/disk_timers.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -400,13 +401,14 @@ void add_agents(const HostFacts& facts, const std::vector<std::string>& hosts, c
       const DerivedStack& stack = simulation.plan.options->stack(position, id);
       const Value answer = facts.answer(asked, id, placed[index(id)]);
       std::shared_ptr<const StackPlan>& honest = plans[{stack.number, key_of(answer)}];
+      const NetworkEstimate& estimate = stack.estimate ? *stack.estimate : *simulation.plan.estimate;
+      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, estimate};
       if (!honest) {
         StackPlan own =
             asked.empty() ? plan_of(stack, stack.protocol) : plan_of(stack, with_answer(stack.protocol, answer));
+        own = with_own_layer(std::move(own), stack.protocol, deployment);
         honest = std::make_shared<const StackPlan>(with_rule_layer(std::move(own), scenario, section));
       }
-      const NetworkEstimate& estimate = stack.estimate ? *stack.estimate : *simulation.plan.estimate;
-      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, estimate};
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
       const auto plan = reconnections.plan(id, clocks.plan(id, section, with_faults));
       if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "core/groups/executor_layer.hpp"
+#include "core/groups/own_layer.hpp"
 #include "core/host/clock_layer.hpp"
 #include "core/host/disk_timers.hpp"
 #include "core/messages/rule_stack.hpp"
@@ -34,10 +35,11 @@ void note_stack(AgentId agent, const std::shared_ptr<const StackPlan>& plan, Age
 StackElement stack_element(const Simulation& simulation, AgentId agent, std::uint32_t layer) {
   const GroupSection& group = simulation.scenario.groups[simulation.agents[agent].group];
   const std::uint32_t depth = layer & kLayersMax;
-  if (depth == 0) return {.kind = StackElement::Kind::component, .component = std::string(group.protocol.name)};
-
   const auto& plans = simulation.agents.layered_stacks;
   const StackPlan* plan = index(agent) < plans.size() ? plans[index(agent)].get() : nullptr;
+  if (depth == 0 || (plan && depth == own_layer_depth(*plan)))
+    return {.kind = StackElement::Kind::component, .component = std::string(group.protocol.name)};
+
   if (!plan || depth > plan->layers.size()) return {};
   if (depth == disk_layer_depth(*plan)) return {.kind = StackElement::Kind::disk};
   if (depth == executor_layer_depth(*plan)) return {.kind = StackElement::Kind::executor};

@@ -15,6 +15,7 @@
 #include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "core/meaning.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/record.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
@@ -51,9 +52,12 @@ std::string counterpart(const std::string& kind, const SentKinds& sent) {
 
 /// Names the kinds of a fault if no agent has sent any of them, and otherwise returns an empty text.
 std::string unsent_kinds_text(const std::vector<std::string>& kinds, const SentKinds& sent) {
-  // The kinds inside envelopes are not counted, so any of them may have been sent.
-  if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
-    return {};
+  // The kinds inside envelopes and bundles are not counted, so any of them may have been sent.
+  const auto carries_others = [](const auto& kind) {
+    const RecordType& type = *find_record_type(kind.first);
+    return type.enclosed || is_bundle(type);
+  };
+  if (std::ranges::any_of(sent, carries_others)) return {};
 
   std::string why;
   bool suggested = false;

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/messages/bundled_messages.hpp"
 #include "core/statistics/percentile.hpp"
 #include "simulator/trace/counters/usage_history.hpp"
 
@@ -58,7 +59,8 @@ nlohmann::ordered_json list(const std::vector<Use>& uses) {
 }  // namespace
 
 void Metrics::count_enclosed(const Record& envelope, std::uint64_t copies) {
-  if (const Record* inside = envelope.enclosed()) enclosed_by_kind.add(*inside->innermost().type, copies);
+  if (is_content(envelope)) return;
+  for_each_content(envelope, [&](const Record& content) { enclosed_by_kind.add(*content.type, copies); });
 }
 
 void Metrics::drop_unsent(std::uint64_t copies) {

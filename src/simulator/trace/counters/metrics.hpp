@@ -71,7 +71,7 @@ struct Metrics {
   /// The number of delivered messages that found their receiver crashed.
   std::uint64_t messages_to_crashed = 0;
   KindCounts sent_by_kind;
-  KindCounts enclosed_by_kind;  ///< The messages that were sent inside envelopes, by their innermost kind.
+  KindCounts enclosed_by_kind;  ///< The messages that were sent inside envelopes or bundles, by their innermost kind.
   /// The time of the last event that causes no step, which is a drop or a change of a host's state.
   Time last_passive_event{};
   DurationHistogram latency;  ///< from leaving the sender's protocol to being taken up by the receiver's
@@ -95,7 +95,7 @@ struct Metrics {
 
   void count_kinds(const Record& sent, std::uint64_t copies) {
     sent_by_kind.add(*sent.type, copies);
-    if (sent.type->enclosed) count_enclosed(sent, copies);
+    if (sent.type->enclosed || sent.type->forwarded) count_enclosed(sent, copies);
   }
   void count_enclosed(const Record& envelope, std::uint64_t copies);
   /// Counts copies that their sender lost from its queue, and whose `dropped` events lie beyond the end of the run.

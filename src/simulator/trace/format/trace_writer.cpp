@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/messages/bundled_messages.hpp"
 #include "core/stake.hpp"
 #include "core/text/join_text.hpp"
 
@@ -98,7 +99,7 @@ std::string_view kind_name(const Event& event) {
 }
 
 std::string_view innermost_kind_name(const Event& event) {
-  return event.record ? event.record->innermost().type->name : kind_name(event);
+  return event.record ? first_content(*event.record).type->name : kind_name(event);
 }
 
 [[gnu::always_inline]] inline char* put_arrival(char* at, const Event& event) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/faults/fault_events.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/user_error.hpp"
 #include "simulator/trace/format/line_fields.hpp"
 #include "tools/report/causality/abbreviation.hpp"
@@ -37,6 +38,19 @@ std::string_view innermost_kind(std::string_view kind, std::string_view body) {
   return kind;
 }
 
+/// Like innermost_kind(), but a bundle has the kind of its first entry, as in first_content().
+std::string_view content_kind(std::string_view kind, std::string_view body) {
+  constexpr std::string_view kEntries = "\"entries\":[";
+  const std::string_view innermost = innermost_kind(kind, body);
+  const std::size_t entries = body.find(kEntries);
+  const RecordType* type = entries == std::string_view::npos ? nullptr : find_record_type(innermost);
+  if (!type || !is_bundle(*type)) return innermost;
+
+  const std::string_view first = body.substr(entries + kEntries.size());
+  const std::string_view name = first.starts_with('{') ? LineFields::find_text(first, "name") : std::string_view();
+  return name.empty() ? innermost : innermost_kind(name, first);
+}
+
 }  // namespace
 
 CausalEventsBuilder::CausalEventsBuilder(std::uint32_t agents) : agents_(agents) {
@@ -48,7 +62,7 @@ void CausalEventsBuilder::add(CausalTraceRow& row, std::string_view subject, std
 
   row.text_begin = events_.texts.size();
   if (!text.empty()) text = keep_text(row, subject, text);
-  row.subject = number_of(row.kind == EventKind::sent ? innermost_kind(subject, text) : subject);
+  row.subject = number_of(row.kind == EventKind::sent ? content_kind(subject, text) : subject);
   find_cause(row);
 
   const bool is_injection = row.kind == EventKind::emitted && subject == FaultInjected::kName;
