@@ -17,6 +17,6 @@ faults:
 expect:
   values:
     outcome.hierarchy.job_ends.completed: 1
-    outcome.hierarchy.tasks_exchanged: 5
+    outcome.hierarchy.tasks_exchanged: 6
     outcome.hierarchy.waste.repeated_executions: 2
     outcome.hierarchy.waste.accusations: 0

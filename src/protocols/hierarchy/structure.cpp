@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 
 #include "core/units.hpp"
 #include "core/text/wording.hpp"
@@ -86,11 +87,41 @@ Duration reach_time(std::uint32_t members, std::uint32_t span, const ManagerCost
   return (costs.message * span + costs.latency) * levels_of(members, span);
 }
 
+namespace {
+
+/// The estimated time of all jobs in a regular tree, in seconds.
+double jobs_time_s(std::uint32_t members, std::uint32_t span, const ManagerCosts& costs) {
+  const std::uint32_t managers = (members - 2) / span + 1, workers = members - managers;
+  const double handling_s = seconds(costs.handling), stages = static_cast<double>(costs.stages);
+  const double turn_s = handling_s * std::min(span, workers) * costs.cores * 4 / 3;
+  const double work_s = costs.tasks * std::max(costs.task_s + handling_s, turn_s) / workers / costs.cores;
+  return std::max(work_s, stages * costs.task_s) + stages * seconds(reach_time(members, span, costs));
+}
+
+std::string reason_for_span(std::uint32_t members, std::uint32_t span, const ManagerCosts& costs) {
+  if (costs.follows_jobs())
+    return fmt::format("span {} is expected to end the jobs soonest, for {} and {} an input", span,
+                       counted(members, "member"), rounded_for_record(costs.handling));
+  return fmt::format("span {} reaches {} in {}, the least for latency {} and {} a message", span,
+                     counted(members, "member"), rounded_for_record(reach_time(members, span, costs)),
+                     rounded_for_record(costs.latency), rounded_for_record(costs.message));
+}
+
+}  // namespace
+
 std::uint32_t best_span(std::uint32_t members, const ManagerCosts& costs) {
   const std::uint32_t most = std::min(std::max(2u, members - 1), bearable_span(costs));
   std::uint32_t best = 2;
   for (std::uint32_t span = 3; span <= most; span++)
     if (reach_time(members, span, costs) < reach_time(members, best, costs)) best = span;
+  if (!costs.follows_jobs()) return best;
+
+  // Long tasks favour ever wider spans, but heartbeats must leave a manager three quarters of its time.
+  const std::int64_t affordable = costs.report_every > Duration() ? costs.report_every / costs.handling / 4 : most;
+  const std::int64_t widest = std::clamp<std::int64_t>(affordable, best, most);
+  best = 2;
+  for (std::uint32_t span = 3; span <= widest; span++)
+    if (jobs_time_s(members, span, costs) < jobs_time_s(members, best, costs)) best = span;
   return best;
 }
 
@@ -102,11 +133,7 @@ Shape design(StructureKind kind, std::uint32_t members, std::uint32_t span, cons
   } else if (kind == StructureKind::tree) {
     const std::uint32_t best = span > 0 ? span : best_span(members, costs);
     shape = regular(kind, members, best);
-    shape.reason = span > 0
-                       ? "the span is given"
-                       : fmt::format("span {} reaches {} in {}, the least for latency {} and {} a message", best,
-                                     counted(members, "member"), rounded_for_record(reach_time(members, best, costs)),
-                                     rounded_for_record(costs.latency), rounded_for_record(costs.message));
+    shape.reason = span > 0 ? "the span is given" : reason_for_span(members, best, costs);
   } else if (kind == StructureKind::deep) {
     shape = regular(kind, members, span > 0 ? span : 2);
     shape.reason = "few reports for each manager, and many levels";
@@ -134,7 +161,9 @@ Shape design_for_sites(StructureKind kind, const std::vector<std::uint32_t>& mem
   std::vector<SitePlace> places;  // managers first, by level
   for (std::uint32_t site = 0; site < members.size(); site++) {
     const bool led = members[site] >= kSiteLeast;
-    branches.push_back(led ? design(kind, members[site], span, costs) : Shape{});
+    ManagerCosts own = costs;  // A site does its share of the tasks.
+    own.tasks *= members[site] / std::accumulate(members.begin(), members.end(), 1.0);
+    branches.push_back(led ? design(kind, members[site], span, own) : Shape{});
     for (std::uint32_t i = 0; i < members[site]; i++)
       places.push_back({!led || i >= branches[site].managers, led ? branches[site].level[i] + 1 : 1, site, i});
   }

@@ -5,6 +5,14 @@
 // reaches n members in about (ln n / ln s)(s c + d). That is least where s (ln s - 1) = d / c: about 2.7 where links
 // are free, 38 where a link costs as much as a hundred messages. Members are whole, so the integer best is found by
 // trying each. A second limit: a manager must keep up with what its reports send it, s < µ / λ.
+//
+// If each input takes a time h, the span follows the jobs instead. N tasks of the time t, with D on the longest path,
+// take W workers on L levels about
+//
+//   max(N max(t + h, 4 s h / 3) / W, D t) + D L (s c + d)
+//
+// The first term pays for the members that manage instead of working, and for a lowest manager that cannot keep up with
+// its workers while heartbeats take a quarter of its time.
 #pragma once
 
 #include <cstdint>
@@ -53,6 +61,13 @@ struct ManagerCosts {
   Duration latency{};       ///< d: of a message to a report
   Duration message{};       ///< c: of a manager, for each message
   Duration report_every{};  ///< each report is heard from this often; never if 0
+  Duration handling{};      ///< h: the time for one input
+  double tasks = 0;         ///< N: the tasks of all jobs, or 0 if their time is unknown
+  double task_s = 0;        ///< t: the mean time of a task, in seconds
+  std::uint64_t stages = 1;  ///< D: the tasks on the longest path of a job
+  std::uint32_t cores = 1;   ///< The number of tasks that a worker runs at once.
+
+  bool follows_jobs() const { return handling > Duration() && tasks > 0; }
 };
 
 /// The span that is best among whole ones, and bearable. Requires members >= 2.

@@ -12,6 +12,7 @@
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "core/text/wording.hpp"
+#include "protocols/hierarchy/bundles/bundle_rules.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
@@ -36,6 +37,11 @@ struct OwnerLoad {
   JobSize job;                ///< The group's largest job.
   const OfferedLoad* offers;  ///< It is null without a workload.
   std::uint64_t requests;     ///< The number of jobs that the group offers.
+
+  /// The tasks of all these jobs, and at least of one.
+  double tasks() const {
+    return static_cast<double>(job.tasks) * static_cast<double>(std::max<std::uint64_t>(1, requests));
+  }
 };
 
 /// Replaces the figures of a log's largest job by those of all its jobs.
@@ -74,7 +80,8 @@ JobSize largest_job(const std::vector<OwnerLoad>& owners) {
                .offer_bytes = std::max(largest.offer_bytes, size.offer_bytes),
                .data_bytes = std::max(largest.data_bytes, size.data_bytes),
                .least_flops = std::min(largest.least_flops, size.least_flops),
-               .transfer_bytes = std::max(largest.transfer_bytes, size.transfer_bytes)};
+               .transfer_bytes = std::max(largest.transfer_bytes, size.transfer_bytes),
+               .stages = std::max(largest.stages, size.stages)};
   return largest;
 }
 
@@ -95,12 +102,14 @@ Duration longest_heartbeat(const MemberOptions& options, const Derivation& deriv
 }
 
 /// A longer heartbeat lets the root choose a wider span, so this expects the span for the longest one.
-Shape expected_shape(const MemberOptions& options, AgentRange group, const Derivation& derivation) {
+Shape expected_shape(const MemberOptions& options, const Deployment& deployment, const Derivation& derivation) {
+  const AgentRange group = deployment.group.agents;
   if (options.structure == StructureKind::given) return Chart(*options.chart, group).shape();
 
   const std::uint32_t members = group.count;
   const StructureKind kind = options.structure == StructureKind::best ? StructureKind::flat : options.structure;
-  const ManagerCosts costs{options.latency, options.message_cost, longest_heartbeat(options, derivation)};
+  ManagerCosts costs = manager_costs(options, deployment);
+  costs.report_every = longest_heartbeat(options, derivation);
   Shape shape = design(kind, members, options.span, costs);
   // Each distant site is designed separately, and is flat while its messages take less than the latency.
   if (kind == StructureKind::tree && options.span == 0 && options.message_cost > Duration()) {
@@ -115,27 +124,40 @@ bool may_lack_window(const MemberOptions& options) {
   return has_teams(options.structure) || options.structure == StructureKind::best;
 }
 
+bool has_bundles(const MemberOptions& options, const AgentsEstimate& members) {
+  return bundles_messages(options.structure, options.overload, members.handling);
+}
+
+/// The size of the blocks in which the members register, or 0 if they do so singly.
+std::uint32_t registration_block(const MemberOptions& options, const AgentsEstimate& members) {
+  return has_bundles(options, members) ? profile_block(members.count, members.handling, options.heartbeat) : 0;
+}
+
 /// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders. The
 /// timers allow for it, because a member must not be suspected while its heartbeat waits in a queue.
-Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job) {
+Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job, std::uint64_t span) {
   const std::uint64_t members = path.receivers.count;
   const std::uint64_t copies = std::min<std::uint64_t>(options.electors, members);
   const std::uint64_t orders = may_lack_window(options) ? job.tasks : std::min(job.tasks, members * options.window);
   const MessageEstimate order{.bytes = kOrderBytes + job.data_bytes};
   const Duration outgoing = path.broadcast({.bytes = members * kNodeBytes}, copies) + path.broadcast(order, orders);
-  const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, std::min(orders, members));
+
+  // The inputs that can come at once are a result of each member or, with bundles, those of one team or the profiles.
+  const std::uint64_t results = std::min(orders, members), block = registration_block(options, path.receivers);
+  const std::uint64_t bundled = std::min(members, std::max(span * options.window, block > 0 ? block : results));
+  const std::uint64_t inputs = has_bundles(options, path.receivers) ? bundled : results;
+  const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, inputs) +
+                            (results > inputs ? path.receiving(order.bytes * (results - inputs)) : Duration());
   return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
 }
 
-/// The longest time that a heartbeat waits behind transfers. At a link it waits only for packets, such as the last
-/// ones of transfers that end together, and a part of one transfer allows for those. Under TCP it waits for all that
-/// the connections have sent.
-Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job) {
-  constexpr std::uint64_t kTransferDivisor = 16, kAheadBytesMax = 64'000, kLinksPerRoute = 3;
-  constexpr std::uint64_t kSendBufferBytes = 4 << 20;
+/// The longest time that a heartbeat waits behind transfers. Each of those has an equal share of a link, so it
+/// waits for about one packet of each subordinate. Under TCP it waits for all that the connections have sent.
+Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job, std::uint64_t span) {
+  constexpr std::uint64_t kPacketBytes = 1500, kSendBufferBytes = 4 << 20;
   if (path.initial_window == 0) {
-    const std::uint64_t ahead = std::min(job.transfer_bytes / kTransferDivisor, kAheadBytesMax);
-    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(kLinksPerRoute * ahead);
+    const std::uint64_t ahead = std::min(job.tasks, span) * std::min(job.transfer_bytes, kPacketBytes);
+    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(ahead);
   }
 
   const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);
@@ -144,31 +166,67 @@ Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job) {
 }
 
 /// The tasks of the root's longest busy period, if it begins after `start` and needs `each` for a result.
-std::uint64_t tasks_in_busy_period(const std::vector<OwnerLoad>& owners, Duration start, Duration each) {
-  constexpr std::uint64_t kOpenJobsMost = 1000;  // a root holds no more, so the iteration ends
-  for (std::uint64_t tasks = 0;;) {
+/// Returns at most `most`.
+std::uint64_t tasks_in_busy_period(const std::vector<OwnerLoad>& owners, Duration start, Duration each,
+                                   std::uint64_t most) {
+  // Near full load, each step adds only one job. Later steps therefore grow by 1/16, which still gives an upper bound.
+  constexpr std::uint64_t kExactSteps = 1000, kGrowthDivisor = 16;
+  std::uint64_t tasks = 0;
+  for (std::uint64_t step = 0; tasks < most; step++) {
+    const Duration period = std::min(kLongestDuration, start + repeated(each, tasks));
     std::uint64_t offered = 0;
     for (const auto& [job, offers, requests] : owners)
-      if (offers) offered += job.tasks * std::min(kOpenJobsMost, offers->most_within(start + repeated(each, tasks)));
-    if (offered <= tasks) return tasks;
-    tasks = offered;
+      if (offers && job.tasks > 0) offered += job.tasks * std::min(most / job.tasks + 1, offers->most_within(period));
+    if (offered <= tasks) return offered;
+    tasks = std::max(offered, step < kExactSteps ? 0 : tasks + tasks / kGrowthDivisor);
   }
+  return most;
 }
 
-/// The longest time that the root needs for the results that wait for its processor. Each core can end a task at the
-/// same time, and its further tasks add to the queue as far as the workers together are faster than the root.
-Duration result_queue_time(const MemberOptions& options, const AgentsEstimate& members,
-                           const std::vector<OwnerLoad>& owners) {
-  const Duration each = members.handling + members.verify;
+std::uint32_t cores_per_worker(const MemberOptions& options, const AgentsEstimate& members) {
+  return options.all_cores ? std::max(1U, members.host_cores) : 1;
+}
+
+/// The longest time for which results of so many `workers` wait at a manager that needs `each` for one. Each core can
+/// end a task at the same time, and its further tasks add to the queue as far as the workers together are faster.
+Duration queue_of_results(const MemberOptions& options, const AgentsEstimate& members,
+                          const std::vector<OwnerLoad>& owners, std::uint64_t workers, Duration each, bool has_window) {
   if (each == Duration() || owners.empty()) return {};
 
-  const std::uint64_t cores = std::uint64_t{members.count} * (options.all_cores ? std::max(1U, members.host_cores) : 1);
-  std::uint64_t orders = tasks_in_busy_period(owners, 2 * options.register_for, each);
-  if (!may_lack_window(options)) orders = std::min(orders, cores * options.window);
+  const std::uint64_t cores = workers * cores_per_worker(options, members);
+  const std::uint64_t most = has_window ? cores * options.window : UINT32_MAX;
+  const std::uint64_t orders = tasks_in_busy_period(owners, 2 * options.register_for, each, most);
   if (orders <= cores) return repeated(each, orders);
 
   const Duration task = work_time(largest_job(owners).least_flops, std::max(members.speed.flops, options.speed.flops));
   return repeated(each, cores) + repeated(each - task / static_cast<std::int64_t>(cores), orders - cores);
+}
+
+/// The longest time that a manager needs for the results that wait for its processor. With bundles it handles only
+/// those of its own workers singly. The root still verifies all, in the time that bundles and heartbeats leave.
+Duration result_queue_time(const MemberOptions& options, const AgentsEstimate& members,
+                           const std::vector<OwnerLoad>& owners, std::uint32_t span) {
+  constexpr std::int64_t kVerifyStretch = 4;
+  const Duration single = members.handling + members.verify;
+  const bool has_window = !may_lack_window(options);
+  if (!has_bundles(options, members))
+    return queue_of_results(options, members, owners, members.count, single, has_window);
+
+  const Duration of_team = queue_of_results(options, members, owners, span, single, true);
+  if (span + 1 >= members.count && has_window) return of_team;
+  const Duration verifying = members.verify * kVerifyStretch;
+  return std::max(of_team, queue_of_results(options, members, owners, members.count, verifying, has_window));
+}
+
+/// The time for which profiles queue on their way to an elector, with the hold of the layers.
+Duration registration_queue_time(const MemberOptions& options, const PathEstimate& path) {
+  constexpr std::uint64_t kSignedProfileBytes = 150;
+  const std::uint64_t members = path.senders.count, block = registration_block(options, path.receivers);
+  if (block == 0) return path.fan_in(kSmallMessage) - path.worst;
+
+  // A collector handles its block, and the elector then has one input from each collector.
+  return path.fan_in(kSmallMessage, 2 * (block + 2)) + path.worst + path.receiving(kSignedProfileBytes * members) +
+         repeated(path.receivers.verify, members);
 }
 
 void derive_planning(MemberOptions& options, const PathEstimate& path, Derivation& derivation) {
@@ -178,38 +236,43 @@ void derive_planning(MemberOptions& options, const PathEstimate& path, Derivatio
     derivation.at_least("message_cost", options.message_cost, cost);
 
   // Late members are admitted afterwards, so a short time is no error, and the root may rely on a given latency.
-  const Duration queueing = path.fan_in(kSmallMessage) - path.worst;  // with the hold of the layers
+  const Duration queueing = registration_queue_time(options, path);
   const Duration delay = derivation.given("latency") ? options.latency : 2 * path.worst;
   derivation.at_least("register_for", options.register_for, delay + 2 * queueing);
 }
 
 /// The mean time of the owners' tasks at the members' mean speed, in seconds, or 0 if their work does not tell it.
-double mean_task_s(const MemberOptions& options, const Deployment& deployment, const std::vector<OwnerLoad>& owners) {
+double mean_task_s(const Deployment& deployment, const std::vector<OwnerLoad>& owners) {
   double flops = 0, tasks = 0;
-  for (const auto& [job, offers, requests] : owners) {
-    if (job.mean_flops == 0) return 0;
-    const double count = static_cast<double>(job.tasks) * static_cast<double>(std::max<std::uint64_t>(1, requests));
-    flops += job.mean_flops * count;
-    tasks += count;
+  for (const OwnerLoad& owner : owners) {
+    if (owner.job.mean_flops == 0) return 0;
+    flops += owner.job.mean_flops * owner.tasks();
+    tasks += owner.tasks();
   }
 
+  // An agent's own options cannot tell whether `machine` is stated, because the engine fills in its host.
+  const auto machine = option_in<MachineSection>(
+      deployment.estimate.options(deployment.group.name, deployment.group.protocol), "machine");
   double speed = 0;
   for (const AgentId member : deployment.group.agents) {
-    const ComputeSpeed own = options.machine ? options.machine->speed : deployment.estimate.of({member, 1}).speed;
+    const ComputeSpeed own = machine ? machine->speed : deployment.estimate.of({member, 1}).speed;
     speed += static_cast<double>(own.flops) / deployment.group.agents.count;
   }
   return tasks > 0 && speed > 0 ? flops / tasks / speed : 0;
 }
 
 /// A worker waits for orders unless `window` - 1 tasks last as long as a result and the next order travel.
-void derive_window(MemberOptions& options, const PathEstimate& path, std::uint32_t levels, double task_s) {
+void derive_window(MemberOptions& options, const PathEstimate& path, const Shape& shape, double task_s) {
   if (task_s == 0) return;
   // In teams, the tasks wait at the worker's own leader.
-  const std::uint32_t hops = has_teams(options.structure) ? 1 : levels;
-  const Duration round_trip = 2 * std::max(path.worst, repeated(path.typical, hops));
+  const std::uint32_t hops = has_teams(options.structure) ? 1 : shape.levels;
+  const Duration handling = path.senders.handling;
+  Duration round_trip = 2 * std::max(path.worst, repeated(path.typical, hops));
+  if (has_bundles(options, path.senders))
+    round_trip += repeated(handling, 2 * std::uint64_t{hops}) + repeated(bundle_gap(shape.span, handling), hops - 1);
 
-  // The root handles one result of each worker in turn. If that takes longer than a task, further orders only queue.
-  const double turn_s = seconds(path.senders.handling) * (path.senders.count - 1);
+  // A manager handles one input of each subordinate in turn. If that takes longer than a task, further orders queue.
+  const double turn_s = seconds(handling) * shape.span;
   const double wanted = 1 + std::ceil(seconds(round_trip) / std::max(task_s, turn_s));
   options.window = static_cast<std::uint32_t>(std::clamp<double>(wanted, options.window, kWindowMax));
 }
@@ -256,6 +319,14 @@ void derive_speculation(MemberOptions& options, Duration queue, const Derivation
   derivation.at_least("speculate_after", options.speculate_after.emplace(), queue);
 }
 
+/// A result that managers hold for their gaps makes its task seem late too.
+void allow_for_gaps(MemberOptions& options, const Shape& shape, Duration handling, const Derivation& derivation) {
+  if (!options.speculate || derivation.given("speculate_after") || shape.levels < 2 || handling == Duration()) return;
+  Duration delay = options.speculate_after.value_or(Duration());
+  derivation.at_least("speculate_after", delay, repeated(bundle_gap(shape.span, handling), shape.levels));
+  options.speculate_after = delay;
+}
+
 /// `heartbeat_for` gives the heartbeat that other options would get.
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
                               const auto& heartbeat_for, Derivation& derivation) {
@@ -299,6 +370,13 @@ JobSize size_of_job(const JobSection& section) {
     }
   }
 
+  std::vector<std::uint64_t> stages;
+  for (const JobTask& task : job.tasks) {
+    std::uint64_t before = 0;
+    for (const std::uint32_t input : task.after) before = std::max(before, stages.at(input));
+    size.stages = std::max(size.stages, stages.emplace_back(before + 1));
+  }
+
   const auto is_parallel = [](const JobTask& task) { return details_of(task).cores > 1; };
   size.has_parallel_task = std::ranges::any_of(job.tasks, is_parallel) ||
                            std::ranges::any_of(section.types, [](const TaskSection& type) { return type.cores > 1U; });
@@ -330,12 +408,29 @@ Duration serial_time(const HierarchyJob& job, const PathEstimate& path) {
   return std::min(kLongestDuration, work + data + repeated(path.round_trip(order, order), tasks));
 }
 
+Duration bundled_handling(const MemberOptions& options, const Deployment& deployment) {
+  const AgentsEstimate members = deployment.estimate.of(deployment.group.agents);
+  return has_bundles(options, members) ? members.handling : Duration();
+}
+
+ManagerCosts manager_costs(const MemberOptions& options, const Deployment& deployment) {
+  ManagerCosts costs{options.latency, options.message_cost, options.heartbeat, bundled_handling(options, deployment)};
+  // A sold task takes the time of its auction and its contractor.
+  if (costs.handling == Duration() || sells_work(deployment.estimate, deployment.group)) return costs;
+
+  const std::vector<OwnerLoad> owners = owner_loads(deployment);
+  costs.task_s = mean_task_s(deployment, owners);
+  if (costs.task_s == 0) return costs;
+  for (const OwnerLoad& owner : owners) costs.tasks += owner.tasks();
+  costs.stages = largest_job(owners).stages;
+  costs.cores = cores_per_worker(options, deployment.estimate.of(deployment.group.agents));
+  return costs;
+}
+
 PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker) {
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};
   const Duration each = std::max(path.broadcast(result, 2), path.fan_in(result, 2)) - path.message(result);
-  // The default cost of a message is a nominal one for both directions, whatever the handling is.
-  const bool is_raised = options.message_cost > MemberOptions().message_cost;
   return {.hop = path.message(result),
           .message = each,
           .bandwidth = path.bandwidth,
@@ -347,7 +442,8 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .sign = path.receivers.sign,
           .verify = path.receivers.verify,
           .rebalance = options.rebalance.value_or(true),
-          .message_is_handling = is_raised && options.message_cost == path.receivers.handling};
+          .lead_cost = options.message_cost,
+          .bundles = has_bundles(options, path.receivers)};
 }
 
 void derive_cores(MemberOptions& options, const Deployment& deployment, const Derivation& derivation) {
@@ -363,13 +459,13 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
 
   const PathEstimate path = deployment.estimate.between(group, group);
   derive_planning(options, path, derivation);
-  const Shape shape = expected_shape(options, group, derivation);
+  const Shape shape = expected_shape(options, deployment, derivation);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   // A sold task takes the time of its auction and its contractor.
   if (!derivation.given("window") && !has_batch_queue(options) && !sells_work(deployment.estimate, deployment.group))
-    derive_window(options, path, shape.levels, mean_task_s(options, deployment, owners));
-  Duration burst = burst_time(options, path, largest_job(owners));
+    derive_window(options, path, shape, mean_task_s(deployment, owners));
+  Duration burst = burst_time(options, path, largest_job(owners), shape.span);
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
 
   if (options.heartbeat > Duration()) {
@@ -383,17 +479,18 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
         fmt::format("a manager needs that long for the heartbeats of {}", counted(shape.span, "subordinate")));
 
     const Duration queue =
-        critical_result_queue(result_queue_time(options, path.receivers, owners), options.heartbeat,
+        critical_result_queue(result_queue_time(options, path.receivers, owners, shape.span), options.heartbeat,
                               wanted_lease(options.heartbeat, placing, burst, heartbeat_stall(path)));
     if (queue > burst) derive_speculation(options, queue, derivation);
     burst = std::max(burst, queue);
 
     // Most transfers fit into the margin that the timers have anyway, and need not delay the detection of a failure.
-    const Duration behind_transfers = wait_behind_transfers(path, largest_job(owners));
+    const Duration behind_transfers = wait_behind_transfers(path, largest_job(owners), shape.span);
     if (behind_transfers > 2 * options.heartbeat) burst = std::max(burst, behind_transfers);
     derive_failure_detection(options, placing, burst, heartbeat_stall(path), heartbeat_for, derivation);
   }
 
+  allow_for_gaps(options, shape, bundled_handling(options, deployment), derivation);
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");
   // Distant sites add one level.

@@ -8,10 +8,9 @@ from support import OK
 
 
 class PredictionMarks(AllocationTest):
-    def marks(self, word, work="1Mf", options=None, handling="0s", **sections):
+    def marks(self, word, options, handling):
         """Whether the results and the summary have the word."""
-        document = short_hierarchy(9, {"structure": "flat", **(options or {})}, {"tasks": 100, "work": work}, {"requests": 1},
-                                   **sections)
+        document = short_hierarchy(9, {"structure": "flat", **options}, {"tasks": 100, "work": "1Mf"}, {"requests": 1})
         document["agents"][0]["handling"] = handling
         predicted = self.run_document(document, "--strict")["outcome"]["hierarchy"]["jobs"][0]["predicted"]
         summary = self.expect(OK, self.conclave("run", self.write("a.yaml", json.dumps(document)), "--no-trace")).stdout
@@ -24,11 +23,12 @@ class PredictionMarks(AllocationTest):
             with self.subTest(heartbeat):
                 self.assertEqual([is_marked] * 2, self.marks("heartbeats", options={"heartbeat": heartbeat}, handling="2ms"))
 
-    def test_signatures_are_marked_where_they_matter(self):
-        for work, crypto, is_marked in (("1Mf", {"verify": "1ms"}, True), ("10Mf", {"sign": "1ms"}, True), ("1Mf", {}, False),
-                                        ("1Gf", {"sign": "1ms", "verify": "2ms"}, False)):
+    def test_signatures_are_not_left_out(self):
+        for work, crypto in ("1Mf", {"verify": "1ms"}), ("10Mf", {"sign": "1ms"}), ("1Gf", {"sign": "1ms", "verify": "2ms"}):
             with self.subTest(work=work, crypto=crypto):
-                self.assertEqual([is_marked] * 2, self.marks("signatures", work, crypto=crypto))
+                document = short_hierarchy(9, {"structure": "flat"}, {"tasks": 100, "work": work}, {"requests": 1}, crypto=crypto)
+                job = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]
+                self.assertAlmostEqual(1, job["predicted"]["makespan_ns"] / job["measured"]["makespan_ns"], delta=0.05)
 
     def test_a_core_link_for_which_transfers_compete_is_marked(self):
         """The prediction knows the job's own transfers, but not the upload of another group."""

@@ -170,7 +170,7 @@ class Facts(ExplanationTest):
         self.assertNotIn("alone", self.summary(content))
 
     def test_an_overloaded_flat_group_says_why_it_became_a_tree(self):
-        content = HIERARCHY % ("count: 21, handling: 2ms, hierarchy_member: { structure: flat }", "tasks: 500")
+        content = HIERARCHY % ("count: 21, handling: 2ms, hierarchy_member: { structure: flat, overload: 50ms }", "tasks: 500")
         self.assertIn("`overload`", self.summary(content))
         self.assertIn("`overload`", self.report(content)["outcome"]["hierarchy"]["structure"]["reason"])
         self.assertIn("flat structure", self.summary(content, "--set=agents.member.hierarchy_member.overload=0s"))

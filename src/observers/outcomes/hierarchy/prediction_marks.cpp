@@ -43,8 +43,6 @@ std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob&
   if (job.predicted.caps_heartbeats)
     marks.push_back({"with only a part of the heartbeats",
                      "heartbeats take at most 40% of a member's time, although they need more"});
-  if (job.predicted.ignores_signatures)
-    marks.push_back({"without the cost of signatures", "signatures keep no member busy beyond `message_cost`"});
   if (job.is_sold)
     marks.push_back(
         {"without the auctions", "a sale takes no time, and finds a free contractor as fast as its seller"});

@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "protocols/hierarchy/bundles/bundle_rules.hpp"
+#include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
 
 namespace conclave {
@@ -47,47 +49,61 @@ class SharedLink {
   Duration now_{};
 };
 
-/// The time that members need for their inputs, which heartbeats stretch. By default it is zero.
+/// The longest time for which the managers on one path hold a result, if each waits for its whole gap.
+inline Duration longest_hold(const std::vector<OrgNode>& nodes, const PredictionLimits& limits) {
+  if (!limits.bundles) return {};
+  const std::vector<std::uint32_t> subordinates = reports_of(nodes);
+  std::vector<Duration> held(nodes.size());
+  for (std::size_t i = 1; i < nodes.size(); i++)
+    if (const std::uint32_t manager = nodes[i].parent; subordinates[i] > 0)
+      held[i] = held[manager] + bundle_gap(subordinates[manager], limits.handling);
+  return std::ranges::max(held);
+}
+
+/// The time that members need for their inputs and signatures, which heartbeats stretch.
 class HandlingCosts {
  public:
-  HandlingCosts() = default;
-  /// The root hands `queued` of the `tasks` to its team leaders at once. A margin allows for the inputs that queue at
-  /// a member although it is not the busiest, and does not rely on an overloaded manager reducing its span.
-  HandlingCosts(const std::vector<OrgNode>& nodes, const PredictionLimits& limits, std::size_t tasks,
-                std::size_t queued, bool with_margin)
-      : limits_(limits), heartbeat_load_most_(with_margin ? 0.9 : 0.4) {
-    if (with_margin) limits_.handling += limits.handling / 4;
+  /// A margin allows for the inputs that queue at a member although it is not the busiest, and does not rely on an
+  /// overloaded manager reducing its span.
+  HandlingCosts(const std::vector<OrgNode>& nodes, const PredictionFacts& facts, bool with_margin)
+      : limits_(facts.limits), heartbeat_load_most_(with_margin ? 0.9 : 0.4) {
+    if (with_margin) limits_.handling += limits_.handling / 4;
 
-    std::vector<std::uint32_t> subordinates(nodes.size());
-    std::vector<double> power(nodes.size());  // the power of the workers in each node's branch
+    const std::vector<std::uint32_t> subordinates = reports_of(nodes);
+    std::vector<double> power(nodes.size());      // the power of the workers in each node's branch
+    std::vector<double> own_power(nodes.size());  // the part of it that reports to the node directly
+    std::vector<std::uint32_t> bundlers(nodes.size());
     for (std::size_t i = nodes.size() - 1; i > 0; i--) {
+      const std::uint32_t manager = nodes[i].parent;
       if (nodes[i].skills != 0) power[i] += static_cast<double>(nodes[i].speed + 1) * nodes[i].cores;
-      power[nodes[i].parent] += power[i];
-      subordinates[nodes[i].parent]++;
+      power[manager] += power[i];
+      if (subordinates[i] == 0) own_power[manager] += power[i];
+      if (subordinates[i] > 0) bundlers[manager]++;
     }
 
-    Duration busiest{};  // the busiest manager's time for one message of each task in its branch
-    for (std::size_t i = 1; i < nodes.size(); i++)
-      if (subordinates[i] > 0 && power[i] > 0)
-        busiest = std::max(busiest, scaled_time(input(subordinates[i]), power[i] / power[0]));
-
-    // The root takes in each result. A manager takes in the order too.
-    const double inputs = 2 - static_cast<double>(queued) / static_cast<double>(std::max<std::size_t>(1, tasks));
-    per_task_ = std::max(input(subordinates[0]), scaled_time(busiest, inputs));
-    intake_ = busiest * static_cast<std::int64_t>(queued);
+    // A manager handles the results of its own workers singly, and verifies all results of its branch. A weak leader
+    // loses time on each of them, and below the root on each order too.
+    constexpr std::uint64_t kOrderBytes = 200;
+    per_task_ = transfer_time(kOrderBytes, facts.bandwidth);
+    for (std::size_t i = 0; i < nodes.size(); i++) {
+      if (subordinates[i] == 0 || power[i] == 0) continue;
+      const Duration leading = lead_delay(nodes[i].ability, limits_.lead_needs, limits_.lead_cost) * (i == 0 ? 1 : 2);
+      const Duration needed = scaled_time(limits_.handling, own_power[i] / power[0]) +
+                              scaled_time(limits_.verify + leading, power[i] / power[0]);
+      const double bundle_load = limits_.handling > Duration() ? kBundleLoad * bundlers[i] / subordinates[i] : 0;
+      per_task_ = std::max(per_task_, scaled_time(needed, stretch(subordinates[i]) / (1 - bundle_load)));
+    }
+    hold_ = longest_hold(nodes, limits_) / 2;
     caps_heartbeats_ = heartbeat_load(std::ranges::max(subordinates)) > heartbeat_load_most_;
   }
 
   bool caps_heartbeats() const { return caps_heartbeats_; }
-  /// The time for which the queued orders keep team leaders from their first results.
-  Duration intake() const { return intake_; }
+  /// The mean time for which busy managers hold a result on its way to the root.
+  Duration hold() const { return hold_; }
   /// The time for one input at an idle member.
   Duration per_input() const { return limits_.handling; }
   /// The time for one input at a member that also handles the heartbeats of so many subordinates.
-  Duration input(std::uint32_t subordinates) const {
-    if (limits_.heartbeat == Duration()) return limits_.handling;
-    return scaled_time(limits_.handling, 1 / (1 - std::min(heartbeat_load(subordinates), heartbeat_load_most_)));
-  }
+  Duration input(std::uint32_t subordinates) const { return scaled_time(limits_.handling, stretch(subordinates)); }
   /// The least time between two tasks that leave the root.
   Duration per_task() const { return per_task_; }
 
@@ -95,14 +111,20 @@ class HandlingCosts {
   /// That end can find it busy with an order, and all its cores share one queue of inputs.
   Duration pause(Duration task, std::uint32_t cores, bool gets_orders) const {
     constexpr std::int64_t kTaskPiecesMost = 16;
-    if (limits_.handling == Duration()) return {};
+    if (limits_.handling == Duration()) return limits_.sign;
     const Duration each = input(0), order = gets_orders ? each : Duration();
     const Duration ends = each * std::min(kTaskPiecesMost, 1 + (task - Duration(1)) / std::chrono::seconds(1));
     const Duration collision = scaled_time(order, seconds(each) / seconds(std::max(task, each)));
-    return std::max(ends + collision, (ends + order) * cores - task);
+    return std::max(ends + collision, (ends + order) * cores - task) + limits_.sign;
   }
 
  private:
+  /// The share of the time beside its heartbeats that a manager spends on bundles, if all subordinates send them.
+  static constexpr double kBundleLoad = 0.5;
+
+  double stretch(std::uint32_t subordinates) const {
+    return 1 / (1 - std::min(heartbeat_load(subordinates), heartbeat_load_most_));
+  }
   /// In each period, a member handles its subordinates' heartbeats, its timer, and its manager's or the electors'.
   double heartbeat_load(std::uint32_t subordinates) const {
     if (limits_.heartbeat == Duration()) return 0;
@@ -114,7 +136,7 @@ class HandlingCosts {
   double heartbeat_load_most_ = 0;  ///< The largest share of a member's time that heartbeats are assumed to take.
   bool caps_heartbeats_ = false;
   Duration per_task_{};
-  Duration intake_{};
+  Duration hold_{};
 };
 
 /// Changes the makespan, and with it the loads, because the work stays the same.

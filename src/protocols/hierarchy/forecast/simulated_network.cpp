@@ -9,12 +9,12 @@
 
 namespace conclave {
 
-void SimulatedNetwork::add_member(AgentId agent, const Machine& machine, Duration input_time) {
+void SimulatedNetwork::add_member(AgentId agent, const Machine& machine, Duration input_time, Duration message_time) {
   CONCLAVE_ASSERT(actions_.empty());  // actions refer to the hosts
   auto host = static_cast<std::uint32_t>(hosts_.size());
   if (machine.number != 0) host = shared_hosts_.try_emplace(machine.number, host).first->second;
   if (host == hosts_.size()) hosts_.push_back({network_.link_of(machine, assumed_)});
-  members_.push_back({agent, machine, host, input_time});
+  members_.push_back({agent, machine, host, input_time, message_time});
 }
 
 void SimulatedNetwork::at(Time time, Action action) {
@@ -32,33 +32,45 @@ void SimulatedNetwork::run() {
 }
 
 void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle) {
+  carry(from, to, bytes, [this, to, handle = std::move(handle)]() mutable {
+    at(occupy(to, members_[to].input_time + members_[to].message_time), std::move(handle));
+  });
+}
+
+void SimulatedNetwork::send_bundled(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle) {
+  carry(from, to, bytes, [this, to, handle = std::move(handle)]() mutable {
+    at(occupy(to, members_[to].message_time) + members_[to].input_time, std::move(handle));
+  });
+}
+
+void SimulatedNetwork::carry(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action arrive) {
   constexpr std::uint64_t kEnvelopeBytes = 200;  // an order or a result without data, with the network's header
   const Member &sender = members_[from], &receiver = members_[to];
-  if (sender.host == receiver.host) return process(to, now_, std::move(handle));
+  if (sender.host == receiver.host) return arrive();
 
   const Duration latency = network_.latency(sender.agent, receiver.agent);
   if (bytes > kBulkBytes) {
     const Bandwidth limit = network_.core_limit(sender.machine, receiver.machine, latency);
-    return at(now_ + latency, [this, from, to, bytes, limit, handle = std::move(handle)]() mutable {
-      begin_transfer(from, to, bytes, limit, std::move(handle));
+    return at(now_ + latency, [this, from, to, bytes, limit, arrive = std::move(arrive)]() mutable {
+      begin_transfer(from, to, bytes, limit, std::move(arrive));
     });
   }
 
   Host& source = hosts_[sender.host];
   source.upload_free = std::max(source.upload_free, now_) + transfer_time(bytes + kEnvelopeBytes, source.link.upload);
-  at(source.upload_free + latency, [this, to, bytes, handle = std::move(handle)]() mutable {
+  at(source.upload_free + latency, [this, to, bytes, arrive = std::move(arrive)]() mutable {
     Host& target = hosts_[members_[to].host];
     const Duration reception = transfer_time(bytes + kEnvelopeBytes, target.link.download);
     target.download_free = std::max(target.download_free + reception, now_);
-    process(to, target.download_free, std::move(handle));
+    at(target.download_free, std::move(arrive));
   });
 }
 
 void SimulatedNetwork::begin_transfer(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Bandwidth limit,
-                                      Action handle) {
+                                      Action arrive) {
   bytes = std::min(bytes, kResultBytesMax);
   const std::uint32_t transfer = ++last_transfer_;
-  transfers_.emplace(transfer, Transfer{to, std::move(handle)});
+  transfers_.emplace(transfer, Transfer{std::move(arrive)});
 
   Host &source = hosts_[members_[from].host], &target = hosts_[members_[to].host];
   source.uploads.add(transfer, now_ - Time(), transfer_time(bytes, source.link.upload));
@@ -84,14 +96,13 @@ void SimulatedNetwork::watch(SharedLink& link) {
 
 void SimulatedNetwork::end_part(std::uint32_t transfer) {
   if (--transfers_.at(transfer).open_parts > 0) return;
-  Transfer ended = std::move(transfers_.extract(transfer).mapped());
-  process(ended.to, now_, std::move(ended.handle));
+  transfers_.extract(transfer).mapped().arrive();
 }
 
-void SimulatedNetwork::process(std::uint32_t member, Time arrival, Action handle) {
+Time SimulatedNetwork::occupy(std::uint32_t member, Duration time) {
   Member& receiver = members_[member];
-  receiver.processor_free = std::max(receiver.processor_free, arrival) + receiver.input_time;
-  at(receiver.processor_free, std::move(handle));
+  receiver.processor_free = std::max(receiver.processor_free, now_) + time;
+  return receiver.processor_free;
 }
 
 }  // namespace conclave

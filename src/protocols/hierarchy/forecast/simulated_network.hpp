@@ -23,8 +23,8 @@ class SimulatedNetwork {
   /// Borrows `network`. `assumed` is the bandwidth of a link that is not declared.
   SimulatedNetwork(const MemberNetwork& network, Bandwidth assumed) : network_(network), assumed_(assumed) {}
 
-  /// Adds the next member, which needs `input_time` for each input.
-  void add_member(AgentId agent, const Machine& machine, Duration input_time);
+  /// Adds the next member, which needs `input_time` for each input, and `message_time` for each message in it.
+  void add_member(AgentId agent, const Machine& machine, Duration input_time, Duration message_time);
   Bandwidth upload(std::uint32_t member) const { return hosts_[members_[member].host].link.upload; }
 
   Time now() const { return now_; }
@@ -32,6 +32,8 @@ class SimulatedNetwork {
   void at(Time time, Action action);
   /// Sends a message with so many bytes of data, and calls `handle` when the receiver has processed it.
   void send(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle);
+  /// The same for a message that travels in a bundle. It waits for the bundle's input, but adds none of its own.
+  void send_bundled(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle);
   /// Performs all actions, including those that they add.
   void run();
 
@@ -49,19 +51,22 @@ class SimulatedNetwork {
     Machine machine;
     std::uint32_t host;
     Duration input_time;
+    Duration message_time;
     Time processor_free{};
   };
   struct Transfer {
-    std::uint32_t to;
-    Action handle;
+    Action arrive;
     /// A transfer waits for its two links, and for the limit between them.
     std::uint32_t open_parts = 3;
   };
 
-  void begin_transfer(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Bandwidth limit, Action handle);
+  void begin_transfer(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Bandwidth limit, Action arrive);
   void watch(SharedLink& link);
   void end_part(std::uint32_t transfer);
-  void process(std::uint32_t member, Time arrival, Action handle);
+  /// Calls `arrive` when the message has passed the receiver's link.
+  void carry(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action arrive);
+  /// Occupies the member's processor for this time as soon as it is free, and returns the end.
+  Time occupy(std::uint32_t member, Duration time);
 
   const MemberNetwork& network_;
   const Bandwidth assumed_;

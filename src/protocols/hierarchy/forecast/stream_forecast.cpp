@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/statistics/percentile.hpp"
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
@@ -63,7 +64,8 @@ bool waits_only_once(const JobArrival& latest, const std::deque<JobArrival>& rec
 /// Team::dispatch() for one manager of all workers, with exact estimates and without contention on links.
 class DispatchSimulation {
  public:
-  DispatchSimulation(const StreamState& state, const HierarchyJob& job) : state_(state), job_(job.job) {
+  DispatchSimulation(const StreamState& state, const HierarchyJob& job)
+      : state_(state), job_(job.job), hold_(longest_hold(state.nodes, state.facts.limits) / 2) {
     for (const JobTask& task : job.tasks) priority_ = std::min(priority_, details_of(task).priority);
     std::vector<std::uint32_t> depth(state.nodes.size());
     for (std::size_t i = 0; i < depth.size(); i++) {
@@ -194,7 +196,9 @@ class DispatchSimulation {
   }
 
   Duration trip(std::uint64_t bytes) const {
-    return (state_.facts.latency + state_.facts.message + transfer_time(bytes, state_.facts.bandwidth)) * levels_;
+    const PredictionFacts& facts = state_.facts;
+    const Duration input = std::max(facts.message, facts.limits.handling);
+    return (facts.latency + input + transfer_time(bytes, facts.bandwidth)) * levels_;
   }
 
   /// The chosen worker may have no room yet.
@@ -254,7 +258,7 @@ class DispatchSimulation {
     task.worker = choice.worker;
     change_room(task, -1);
     workforce_.book(choice.worker, choice.done, choice.slots, choice.memory);
-    results_.emplace(choice.done + trip(task.source->bytes), number);
+    results_.emplace(choice.done + trip(task.source->bytes) + hold_, number);
   }
 
   void finish(std::uint32_t number) {
@@ -268,6 +272,7 @@ class DispatchSimulation {
 
   const StreamState& state_;
   const std::uint64_t job_;
+  const Duration hold_;                  ///< The mean time for which managers hold a result.
   std::uint32_t priority_ = UINT32_MAX;  ///< The lowest priority among the job's tasks.
   std::uint32_t levels_ = 0;
   Workforce workforce_;

@@ -1,7 +1,6 @@
 #include "protocols/hierarchy/forecast/tree_simulation.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -10,12 +9,14 @@
 #include <set>
 #include <utility>
 
+#include "protocols/hierarchy/bundles/bundle_rules.hpp"
 #include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/forecast/simulated_manager.hpp"
 #include "protocols/hierarchy/forecast/simulated_network.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/team/detail/branch_routes.hpp"
+#include "protocols/hierarchy/team/detail/order_sender.hpp"
 
 namespace conclave {
 
@@ -28,7 +29,9 @@ class TreeSimulation {
       : problem_(problem),
         tasks_(problem.tasks),
         nodes_(problem.nodes),
-        handling_(nodes_, problem.facts.limits, tasks_.size(), 0, problem.queue.has_deadline),
+        subordinates_(reports_of(nodes_)),
+        bundled_handling_(problem.facts.limits.bundles ? problem.facts.limits.handling : Duration()),
+        handling_(nodes_, problem.facts, problem.queue.has_deadline),
         network_(problem.network, problem.facts.bandwidth),
         states_(tasks_.size()) {
     add_members();
@@ -83,18 +86,25 @@ class TreeSimulation {
     std::uint64_t unsent_bytes = 0;
     std::uint64_t busy_bits_per_second = 0;
     bool seeks_loans = false;
+    /// The number of tasks that the manager above has ordered, and whose results have not come back here.
+    std::size_t ordered_tasks = 0;
+    /// The results that wait for the end of the gap, and when the latest bundle has left or will leave.
+    std::vector<std::pair<std::uint32_t, Hop>> held_results;
+    std::optional<Time> last_bundle;
   };
 
   void add_members() {
     const PredictionFacts& facts = problem_.facts;
-    const std::vector<std::uint32_t> reports = reports_of(nodes_);
     std::vector<bool> has_managers(nodes_.size());
     for (std::uint32_t member = 0; member < nodes_.size(); member++) {
       const OrgNode& node = nodes_[member];
-      Duration input_time = std::max(facts.message, handling_.input(reports[member]));
-      if (reports[member] > 0) input_time += lead_delay(node.ability, facts.limits.lead_needs, facts.message);
-      network_.add_member(node.holder, problem_.profiles.at(node.holder).machine, input_time);
-      if (member > 0 && reports[member] > 0) has_managers[node.parent] = true;
+      const bool manages = subordinates_[member] > 0;
+      // A manager verifies results, which are all of the root's messages and half of another manager's.
+      const Duration verifying = facts.limits.verify / (member == 0 ? 1 : 2);
+      const Duration leading = lead_delay(node.ability, facts.limits.lead_needs, facts.message);
+      network_.add_member(node.holder, problem_.profiles.at(node.holder).machine,
+                          handling_.input(subordinates_[member]), manages ? verifying + leading : Duration());
+      if (member > 0 && manages) has_managers[node.parent] = true;
       if (node.skills != 0) add_worker(member);
     }
 
@@ -273,13 +283,28 @@ class TreeSimulation {
     manager.unsent_bytes += bytes;
   }
 
-  /// The part of its link that a manager reserves for a transfer, as in OrderSender.
-  std::uint64_t link_share(std::uint32_t from, std::uint32_t to, std::uint64_t bytes) const {
-    constexpr Duration kSameSiteLatencyMax = std::chrono::milliseconds(5);
-    const Bandwidth rate = std::min(network_.upload(from), network_.upload(to));
-    if (problem_.facts.latency <= kSameSiteLatencyMax) return rate.bits_per_second;
-    const double time = seconds(transfer_time(bytes, rate) + problem_.facts.latency);
-    return static_cast<std::uint64_t>(8 * static_cast<double>(bytes) / time) + 1;
+  /// Sends an order or a result, which is part of a bundle between two managers.
+  void send_entry(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, SimulatedNetwork::Action handle) {
+    if (!is_bundled(from, to, bytes)) return network_.send(from, to, bytes, std::move(handle));
+    network_.send_bundled(from, to, bytes, std::move(handle));
+  }
+
+  bool is_bundled(std::uint32_t from, std::uint32_t to, std::uint64_t bytes) const {
+    return bundled_handling_ > Duration() && subordinates_[from] > 0 && subordinates_[to] > 0 &&
+           (bytes <= kBulkBytes || is_mergeable(bytes, network_.upload(from), bundled_handling_));
+  }
+
+  /// Returns when a result leaves that this manager has now, as in BranchBundler. The result that ends the branch's
+  /// last task does not wait.
+  Time departure_of_result(std::uint32_t member) {
+    Manager& manager = managers_.at(member);
+    const Time now = network_.now();
+    if (manager.ordered_tasks == 0) return now;
+    if (manager.last_bundle && *manager.last_bundle >= now) return *manager.last_bundle;
+
+    const Duration gap = bundle_gap(subordinates_[nodes_[member].parent], bundled_handling_);
+    manager.last_bundle = manager.last_bundle ? std::max(now, *manager.last_bundle + gap) : now;
+    return *manager.last_bundle;
   }
 
   void send_order(std::uint32_t from, std::uint32_t to, std::uint32_t task, std::uint64_t bytes) {
@@ -291,10 +316,12 @@ class TreeSimulation {
       if (is_new) carried.push_back(&copy->second);
     }
 
-    if (bytes <= kBulkBytes) return network_.send(from, to, bytes, [this, to, task] { take_order(to, task); });
-    const std::uint64_t share = link_share(from, to, bytes);
+    if (const auto below = managers_.find(to); below != managers_.end()) below->second.ordered_tasks++;
+    if (bytes <= kBulkBytes) return send_entry(from, to, bytes, [this, to, task] { take_order(to, task); });
+    const Bandwidth rate = std::min(network_.upload(from), network_.upload(to));
+    const std::uint64_t share = link_share_of_transfer(bytes, rate, problem_.facts.latency, bundled_handling_);
     manager.busy_bits_per_second += share;
-    network_.send(from, to, bytes, [this, from, to, task, share, carried] {
+    send_entry(from, to, bytes, [this, from, to, task, share, carried] {
       end_order_transfer(from, share, carried);
       take_order(to, task);
     });
@@ -327,7 +354,21 @@ class TreeSimulation {
     if (state.hops.empty()) return settle(task);
     const Hop hop = state.hops.back();
     state.hops.pop_back();
-    network_.send(member, hop.from, result_bytes(task), [this, member, task, hop] {
+    const bool goes_up = hop.choice.worker != kNobody;
+    if (!goes_up || !managers_.contains(member)) return send_result(member, task, hop);
+
+    Manager& manager = managers_.at(member);
+    manager.ordered_tasks--;
+    if (!is_bundled(member, hop.from, result_bytes(task))) return send_result(member, task, hop);
+    manager.held_results.emplace_back(task, hop);
+    network_.at(departure_of_result(member), [this, member] {
+      for (const auto& [held, its_hop] : std::exchange(managers_.at(member).held_results, {}))
+        send_result(member, held, its_hop);
+    });
+  }
+
+  void send_result(std::uint32_t member, std::uint32_t task, const Hop& hop) {
+    send_entry(member, hop.from, result_bytes(task), [this, member, task, hop] {
       Manager& manager = managers_.at(hop.from);
       if (hop.choice.worker != kNobody) {
         manager.team.note_result(network_.now(), states_[task].order, hop.choice);
@@ -378,7 +419,7 @@ class TreeSimulation {
     for (const std::uint32_t task : loans) {
       states_[task].hops.push_back({lender, {}});
       states_[task].order.loans++;
-      network_.send(lender, borrower, lacking(managers_.at(lender), task, borrower, false), [this, borrower, task] {
+      send_entry(lender, borrower, lacking(managers_.at(lender), task, borrower, false), [this, borrower, task] {
         managers_.at(borrower).seeks_loans = false;
         take_order(borrower, task);
       });
@@ -399,9 +440,19 @@ class TreeSimulation {
       if (copy.has_arrived) continue;
       copy.waiting_tasks.push_back(task);
       state.missing++;
-      network_.send(worker, 0, 0, [this, input, worker, bytes] { fetch(input, worker, bytes); });
+      locate(worker, [this, input, worker, bytes] { fetch(input, worker, bytes); });
     }
     if (state.missing == 0) execute(task);
+  }
+
+  /// With bundles, a worker's request for inputs goes up the tree like a result, and waits half a gap at each manager.
+  void locate(std::uint32_t member, const SimulatedNetwork::Action& at_root) {
+    const std::uint32_t manager = bundled_handling_ > Duration() ? nodes_[member].parent : 0;
+    if (manager == 0) return send_entry(member, 0, 0, at_root);
+    const Duration hold = bundle_gap(subordinates_[nodes_[manager].parent], bundled_handling_) / 2;
+    send_entry(member, manager, 0, [this, manager, hold, at_root] {
+      network_.at(network_.now() + hold, [this, manager, at_root] { locate(manager, at_root); });
+    });
   }
 
   /// The root has a result sent from its maker to a worker, unless it has done so before.
@@ -435,6 +486,9 @@ class TreeSimulation {
   const TreeProblem& problem_;
   const std::vector<JobTask>& tasks_;
   const std::vector<OrgNode>& nodes_;
+  /// The number of each member's subordinates.
+  const std::vector<std::uint32_t> subordinates_;
+  const Duration bundled_handling_;
   const HandlingCosts handling_;
   SimulatedNetwork network_;
   std::vector<TaskState> states_;

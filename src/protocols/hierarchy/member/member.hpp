@@ -85,6 +85,7 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   void take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) override;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
+  void tell_bundler(const std::vector<AgentId>& peers, Outbox& out) const;
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
   void send_charter(const View& view, const std::vector<OrgNode>& branch, const std::vector<OrgNode>& base,
                     Outbox& out);
@@ -147,6 +148,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   const Profile profile_;
   /// The largest one-way latency between members.
   const Duration transit_;
+  /// The time for one input if a BranchBundler surrounds this member, and otherwise zero.
+  const Duration bundled_handling_{};
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
@@ -154,6 +157,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   Leadership leadership_;
   /// The manager's appointment in the last charter that this member has obeyed. It is null before the first.
   AppointmentPtr obeyed_;
+  /// The gap that the last such charter has stated.
+  Duration gap_{};
   MemberPlace place_;
   ManagerContact contact_;
   /// For each subordinate, when its latest charter was sent.

@@ -172,7 +172,8 @@ void add_care(Params<MemberOptions>& table) {
            "share of the makespan that a redesign for a new job must be expected to gain beyond its cost")
       .add("calm", &O::calm, "minimum time between two voluntary reorganisations")
       .add("overload", &O::overload,
-           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never")
+           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never, which is "
+           "the default if `structure` or `span` is given")
       .only_if("heartbeat is not 0s")
       .add("enforce_deadlines", &O::enforce_deadlines,
            "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
@@ -301,6 +302,8 @@ void imply_defaults(MemberOptions& options, const std::function<bool(std::string
     if (!is_stated("speculate")) options.speculate = false;
   }
   if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
+  const bool keeps_shape = is_stated("structure") || is_stated("span") || has_fixed_shape(options);
+  if (keeps_shape && !is_stated("overload")) options.overload = {};
 }
 
 AgentId first_root(const MemberOptions& options, const Deployment& deployment) {

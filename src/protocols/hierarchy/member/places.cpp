@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+#include "protocols/hierarchy/bundles/bundle_messages.hpp"
+#include "protocols/hierarchy/bundles/bundle_rules.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
@@ -100,6 +102,7 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
 
   leadership_.obey(charter.epoch);
   obeyed_ = charter.manager;
+  gap_ = std::clamp(charter.gap.value_or(Duration()), Duration(), kLongestDuration);
   place_.set_in_teams(charter.teams);
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
 }
@@ -155,6 +158,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const bool new_root = epoch.term != place_.epoch().term;
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
+  if (bundled_handling_ > Duration()) tell_bundler(peers, out);
   const std::set<AgentId> kept = unchanged_since(before);
   tasks_.on_new_place(view,
                       {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
@@ -173,6 +177,18 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
 
   if (awaits_nobody()) return in_place(view, out);
   if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
+}
+
+void HierarchyMember::tell_bundler(const std::vector<AgentId>& peers, Outbox& out) const {
+  BranchNeighbours neighbours{.manager = place_.manager(), .managers = peers};
+  if (place_.manager() != kNobody && !place_.branches().empty()) neighbours.gap = gap_;
+  for (const auto& branch : place_.branches()) {
+    neighbours.subordinates.push_back(branch[0].holder);
+    if (branch.size() > 1) neighbours.managers.push_back(branch[0].holder);
+  }
+  std::ranges::sort(neighbours.subordinates);
+  std::ranges::sort(neighbours.managers);
+  out.emit(std::move(neighbours));
 }
 
 bool HierarchyMember::awaits_nobody() const {
@@ -205,6 +221,8 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
   charter.manager = place_.nodes()[0].appointment;
   charter.nodes = branch;
   charter.teams = place_.in_teams();
+  if (bundled_handling_ > Duration() && branch.size() > 1)
+    charter.gap = bundle_gap(place_.branches().size(), bundled_handling_);
   if (place_.in_teams() && leads_team(branch)) {
     charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);

@@ -11,6 +11,7 @@
 #include "core/variants.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
+#include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
 namespace conclave {
@@ -58,6 +59,7 @@ TeamRules team_rules(const MemberOptions& options, const Profile& profile, Sched
   return {.window = options.window,
           .latency = options.latency,
           .bandwidth = bandwidth_of(options),
+          .bundled_handling = bundled_handling(options, deployment),
           .recalls = options.task_timeout.count() == 0,
           .direct_data = options.data == DataPath::direct,
           .scheduler = scheduler.chooses() ? &scheduler : nullptr,

@@ -19,6 +19,9 @@ struct MemberTimer {
     kRootSearch,               ///< An elector that has found no root calls an election.
     kStartUp,                  ///< A worker of an elastic pool is ready. The key's id is that worker.
     kKeepAlive,                ///< Such a worker has been idle for `keep_alive`. The key's id is that worker.
+    kBundleGap,                ///< The BranchBundler of a manager may send what it holds.
+    kCollection,               ///< A collector sends the profiles of its block to the electors.
+    kProfileTurn,              ///< A member may send its profile to the electors directly.
   };
 };
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
 
 namespace conclave {
@@ -107,6 +108,7 @@ class UpperBound {
       : tasks_(tasks), nodes_(nodes), limits_(facts.limits), facts_(facts), pooled_(!planned && !limits_.any_worker) {
     std::vector<std::uint32_t> depth(nodes.size());
     for (std::size_t i = 1; i < nodes.size(); i++) levels_ = std::max(levels_, depth[i] = depth[nodes[i].parent] + 1);
+    gaps_s_ = seconds(longest_hold(nodes, limits_));
     for (const OrgNode& node : nodes) {
       held_ |= node.skills;
       leading_ = std::max(leading_, lead_delay(nodes[node.parent].ability, limits_.lead_needs, facts.message));
@@ -132,7 +134,7 @@ class UpperBound {
   /// because some task always advances.
   double seconds_in_turn() const {
     // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
-    const double trips = seconds(limits_.hop) * (2 * levels_ + 2 + (facts_.direct_data ? 3 : 0));
+    const double trips = round_trip() + 2 * seconds(limits_.hop);
     double total = traffic();
     for (const JobTask& task : tasks_) {
       const double time = most_flops(task) * slowest_.at(task.kind);
@@ -161,7 +163,12 @@ class UpperBound {
   }
 
   /// With direct data, a task also waits for a request to the root, the root's to the holder, and the input.
-  double round_trip() const { return seconds(limits_.hop) * (2 * levels_ + (facts_.direct_data ? 3 : 0)); }
+  /// Managers can hold that request like a result.
+  double round_trip() const {
+    const double to_root = seconds(limits_.hop) * 2 * levels_ + gaps_s_;
+    const double relaying = gaps_s_ > 0 ? gaps_s_ + seconds(limits_.hop) * (levels_ - 1) : 0;
+    return facts_.direct_data ? to_root + 3 * seconds(limits_.hop) + relaying : to_root;
+  }
   bool has_role(std::uint32_t kind) const { return kind < 32 && (held_ >> kind & 1); }
   bool may_do(const OrgNode& node, std::uint32_t kind) const {
     const bool works = node.skills != 0 && (nodes_.size() == 1 || &node != &nodes_[0]);
@@ -234,6 +241,7 @@ class UpperBound {
   const PredictionFacts& facts_;
   const bool pooled_;
   std::uint32_t levels_ = 0;
+  double gaps_s_ = 0;                     ///< The longest time for which managers hold a result.
   Duration leading_{};                    ///< The time that the weakest leader adds to each message.
   std::uint32_t held_ = 0;                ///< The kinds of tasks whose role has a holder, as bits.
   std::map<std::uint32_t, double> work_;  ///< The work of each kind of task.

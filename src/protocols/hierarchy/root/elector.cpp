@@ -23,8 +23,10 @@ std::uint32_t lease_drift(const ClockBounds& bounds) {
   return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
 }
 
-PlanningRules planning_with_chart(const MemberOptions& options, AgentRange group) {
+PlanningRules planning_in(const MemberOptions& options, const Deployment& deployment) {
+  const AgentRange group = deployment.group.agents;
   PlanningRules rules = planning_of(options);
+  rules.costs = manager_costs(options, deployment);
   if (options.structure == StructureKind::given) rules.chart = std::make_shared<const Chart>(*options.chart, group);
   return rules;
 }
@@ -46,7 +48,7 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
                    .drift = lease_drift(context.clocks.of(deployment.self)),
                    .ring = ring_of(leadership_.electors().count, options_.ring, Stream(deployment.seed, "ring"))},
                   electors_of(options_, deployment.group.agents), MemberTimer::kElection),
-      office_(planning_with_chart(options_, deployment.group.agents),
+      office_(planning_in(options_, deployment),
               {options_.latency, options_.message_cost, bandwidth_of(options_), options_.speed,
                options_.data == DataPath::direct, options_.all_cores,
                prediction_limits(options_, deployment, scheduler.chooses() || has_batch_queue(options_))},

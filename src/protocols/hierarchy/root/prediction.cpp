@@ -19,9 +19,9 @@ namespace conclave {
 
 namespace {
 
-/// The root's time for the messages of one task: it sends the order, and takes in the result.
-Duration root_time_per_task(const PredictionFacts& facts) {
-  return facts.limits.message_is_handling ? facts.message : facts.message * 2;
+PredictionFacts without_handling(PredictionFacts facts) {
+  facts.limits.handling = {};
+  return facts;
 }
 
 /// The tasks that a worker has been given. Each keeps its place in the window until its result has reached the queue.
@@ -63,7 +63,8 @@ class Forecast {
         missing_(tasks.size()),
         holders_(tasks.size()),
         made_on_(tasks.size()),
-        known_at_(tasks.size()) {
+        known_at_(tasks.size()),
+        handling_(nodes, without_handling(facts), false) {
     std::vector<std::uint32_t> depth(nodes.size()), branch(nodes.size());
     for (std::uint32_t i = 0; i < nodes.size(); i++) {
       const OrgNode& node = nodes[i];
@@ -96,14 +97,9 @@ class Forecast {
   /// Lets a task start only when its order can have arrived. Otherwise run() only notes such waits.
   void keep_windows() { keeps_windows_ = true; }
   bool has_waits() const { return has_waits_; }
-  /// Lets members take their time for each input. Otherwise only the root does, by the planned cost of a message.
-  void keep_handling(const std::vector<OrgNode>& nodes, bool with_margin) {
-    const auto ready = std::ranges::count_if(tasks_, [](const JobTask& task) { return task.after.empty(); });
-    const std::size_t queued = at_team_leaders_ ? static_cast<std::size_t>(ready) : 0;
-    handling_ = {nodes, facts_.limits, tasks_.size(), queued, with_margin};
-  }
+  /// Lets members take their time for each input. Otherwise only their signatures and weak leaders cost time.
+  void keep_handling(const std::vector<OrgNode>& nodes, bool with_margin) { handling_ = {nodes, facts_, with_margin}; }
   bool caps_heartbeats() const { return handling_.caps_heartbeats(); }
-  Duration shortest_task() const { return shortest_task_; }
   /// The largest WorkerWindow::worst_wait per core.
   Duration worst_wait() const { return worst_wait_; }
 
@@ -149,9 +145,7 @@ class Forecast {
     if (working_root_.can(root_, work_of(task, true))) return begin_at_root(task, at);
     const bool alone = depths_.begin()->second == 0;
     for (std::uint32_t given = kNoTask; given != task;) {
-      if (given_++ == facts_.limits.window * cores_) root_free_ = std::max(root_free_, handling_.intake());
-      const Duration cost = std::max(root_time_per_task(facts_), handling_.per_task());
-      const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + cost;
+      const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + handling_.per_task();
       Workforce::Choice chosen = choose(task, sent);
       given = roles_ ? take_in_role(task, sent, chosen) : task;
       assign(given, chosen, sent);
@@ -197,7 +191,7 @@ class Forecast {
       has_waits_ = has_waits_ || wait > Duration();
     }
     const Time done = chosen.done + (keeps_windows_ ? std::max(wait, Duration()) : Duration());
-    window.free_at(done + one_way(bytes_up(task)) + handling_.per_input());
+    window.free_at(done + one_way(bytes_up(task)) + handling_.per_input() + (at_team_leaders_ ? Duration() : hold()));
     return done;
   }
 
@@ -214,20 +208,23 @@ class Forecast {
     workforce_.book(chosen.worker, std::min(Time(kPlanningHorizon), chosen.done + pause), chosen.slots, chosen.memory);
     // The way up includes the handling of the last piece, but a root without workers has none.
     chosen.done += alone ? pause : pause - handling_.per_input();
-    shortest_task_ = std::min(shortest_task_, chosen.takes);
     if (facts_.direct_data) made_on_[task] = hosts_.at(chosen.worker);
     busy_[chosen.worker] += chosen.takes;
     messages_ += 2 * depth;
     const Duration done = chosen.done - Time() + Duration(alone);  // its time has been cut to whole nanoseconds
-    alone ? note_result(task, done) : void(moments_.insert({done + trip(depth, bytes_up(task)), false, {}, task}));
+    if (alone) return note_result(task, done);
+    const Duration verifying = facts_.limits.verify * std::max<std::int64_t>(0, std::int64_t{depth} - 1);
+    moments_.insert({done + trip(depth, bytes_up(task)) + verifying + hold(), false, {}, task});
   }
+
+  /// With few tasks, most results find their managers' gaps over, or end the last open task of a branch.
+  Duration hold() const { return std::ssize(tasks_) > cores_ / 2 ? handling_.hold() : Duration(); }
 
   /// A task for which only the root is qualified.
   void begin_at_root(std::uint32_t task, Duration at) {
     const Time arrival = Time() + at + (facts_.direct_data ? transfer(bytes_to(task, 0)) : Duration());
     Workforce::Choice chosen = working_root_.of(root_, work_of(task, true), arrival);
     chosen.done += handling_.pause(chosen.takes, working_root_.cores(root_), false);
-    shortest_task_ = std::min(shortest_task_, chosen.takes);
     working_root_.book(root_, chosen.done, chosen.slots, chosen.memory);
     holders_[task].insert(0);
     busy_[root_] += chosen.takes;
@@ -374,7 +371,6 @@ class Forecast {
   std::uint64_t speed_ = 0;           ///< of all workers together
   std::uint64_t fastest_ = 0;
   std::int64_t cores_ = 0;
-  std::int64_t given_ = 0;  ///< tasks that have left the root
   Duration root_free_{};
   Duration link_out_free_{};
   SharedLink link_in_;
@@ -387,7 +383,6 @@ class Forecast {
   bool has_waits_ = false;
   Duration worst_wait_{};
   HandlingCosts handling_;  ///< see keep_handling()
-  Duration shortest_task_ = kLongestDuration;
 };
 
 /// If all workers are equally able at all roles, it does not matter which of them switch.
@@ -396,16 +391,6 @@ bool has_unequal_switching(const std::vector<OrgNode>& nodes) {
   return switching != nodes.end() && std::ranges::any_of(nodes, [&](const OrgNode& node) {
            return node.skills != 0 && (node.skills != switching->skills || node.paces != switching->paces);
          });
-}
-
-/// A worker signs each result and the root verifies it, which a forecast knows only as the planned cost of a message.
-/// The rest matters if the root cannot keep up, or if it adds 2% to a task and can add as much to the job.
-bool signatures_matter(const PredictionFacts& facts, std::size_t tasks, Duration shortest_task, Duration makespan) {
-  constexpr std::int64_t kResolution = 50;
-  const Duration verify = facts.limits.verify > facts.message ? facts.limits.verify : Duration();
-  const Duration each = facts.limits.sign + verify;
-  return repeated(verify, tasks) > makespan ||
-         (each > shortest_task / kResolution && repeated(each, tasks) > makespan / kResolution);
 }
 
 }  // namespace
@@ -445,17 +430,12 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   // The tighter bound stands if half of its margin covers all waits for orders.
   const Duration wait = std::max(plain.worst_wait(), predicted.makespan - without_waits);
   if (wait > Duration() && wait > (predicted.upper - without_waits) / 2) predicted.upper = bound(true);
-  // The planned cost of a message can cover the handling at the managers. At a worker, it counts beside short tasks.
-  const Duration handling = facts.limits.handling;
-  if (handling > Duration() &&
-      (queue.has_deadline || handling > facts.message || handling * (2 * kWindowResolution) > plain.shortest_task())) {
+  if (facts.limits.handling > Duration()) {
     PerformancePredicted handled = refined(keeps_roles, true, true);
     const Duration delay = handled.makespan - predicted.makespan;
-    if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + delay);
-    if (delay > (queue.has_deadline ? Duration() : predicted.makespan / kWindowResolution)) predicted = handled;
-    predicted.caps_heartbeats = handled.caps_heartbeats;
+    if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + std::max(delay, Duration()));
+    predicted = handled;
   }
-  predicted.ignores_signatures = signatures_matter(facts, tasks.size(), plain.shortest_task(), predicted.makespan);
   predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;
   predicted.job = job;
@@ -474,7 +454,8 @@ Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::
     return speed;
   };
   double longest = (own.bytes + ahead.bytes) * 8 / static_cast<double>(facts.bandwidth.bits_per_second);
-  longest = std::max(longest, seconds(root_time_per_task(facts)) * static_cast<double>(own.tasks + ahead.tasks));
+  const Duration per_task = HandlingCosts(nodes, facts, false).per_task();
+  longest = std::max(longest, seconds(per_task) * static_cast<double>(own.tasks + ahead.tasks));
   std::map<std::uint32_t, double> flops = own.flops;
   double all = 0;
   for (const TaskTotals* totals : {&own, &ahead})

@@ -17,8 +17,8 @@ Team::Parts::Parts(const TeamRules& team_rules, OrderSender sender)
 }
 
 Team::Team(const TeamRules& rules, std::uint32_t transfer)
-    : parts_(
-          std::make_unique<Parts>(rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer}))) {}
+    : parts_(std::make_unique<Parts>(
+          rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer, rules.bundled_handling}))) {}
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
   rebalancer().note_reorganisation();

@@ -22,6 +22,8 @@ struct TeamRules {
   Duration latency{};
   /// The bandwidth of the manager's link.
   Bandwidth bandwidth{1'000'000'000};
+  /// The time for one input if the member's messages are bundled, and otherwise zero.
+  Duration bundled_handling{};
   /// If true, the first result of a task recalls its other copies. It is false if tasks have a timeout.
   bool recalls = true;
   /// If true, workers fetch large inputs themselves.

@@ -160,6 +160,7 @@ struct HierarchyCharter : RecordOf<HierarchyCharter> {
   std::vector<OrgNode> nodes;
   std::vector<AgentId> peers;  ///< leaders of other teams, with whom work may be exchanged; ascending
   bool teams = false;          ///< there are such leaders: all work is shared out among them at once
+  std::optional<Duration> gap{};  ///< The least time between two bundles, if the receiver is a manager that sends any.
   Meaning meaning() const {
     if (!manager || manager->position != 0) return {};
     return {MessageRole::new_view, "charter", epoch.term, epoch.revision};
@@ -169,6 +170,7 @@ struct HierarchyCharter : RecordOf<HierarchyCharter> {
     field("manager", self.manager);
     field("nodes", self.nodes);
     field("peers", self.peers);
+    optional_part(field, "gap", self.gap);
     field("teams", self.teams);
   }
 };

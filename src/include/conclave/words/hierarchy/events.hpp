@@ -249,8 +249,6 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   bool ignores_fallback = false;
   /// Heartbeats take a larger share of a member's time than the makespan allows for. Not encoded.
   bool caps_heartbeats = false;
-  /// The makespan leaves out costs of signatures that can change it noticeably. Not encoded.
-  bool ignores_signatures = false;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);

@@ -1,29 +1,21 @@
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 #include <vector>
 
 #include "core/assert.hpp"
+#include "protocols/hierarchy/bundles/bundle_rules.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
 
-namespace {
-
-/// Above this latency, members are at different sites.
-constexpr Duration kLocalLatencyMax = std::chrono::milliseconds(5);
-
-/// The bits per second that a transfer takes from the link until its end is known. Between sites, a short transfer is
-/// in flight for most of that time, and the link must not stay idle meanwhile.
-std::uint64_t mean_rate(std::uint64_t bytes, std::uint64_t rate, Duration latency) {
-  if (latency <= kLocalLatencyMax) return rate;
-  const double sending = seconds(transfer_time(bytes, Bandwidth{rate}));
-  return static_cast<std::uint64_t>(static_cast<double>(rate) * sending / (sending + seconds(latency))) + 1;
+std::uint64_t link_share_of_transfer(std::uint64_t bytes, Bandwidth rate, Duration latency, Duration bundled_handling) {
+  if (is_mergeable(bytes, rate, bundled_handling)) return 0;
+  const double sending = seconds(transfer_time(bytes, rate));
+  const double share = latency > Duration() ? sending / (sending + seconds(latency)) : 1;
+  return static_cast<std::uint64_t>(static_cast<double>(rate.bits_per_second) * share) + 1;
 }
-
-}  // namespace
 
 OrderSender OrderSender::emptied() const {
   OrderSender empty(rules_);
@@ -99,7 +91,8 @@ void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignm
   if (!is_transfer) return;
   assignment.transfer = ++last_transfer_number_;
   const std::uint64_t whole = rules_.bandwidth.bits_per_second;
-  const std::uint64_t link_share = mean_rate(bytes, to.link == 0 ? whole : std::min(to.link, whole), rules_.latency);
+  const Bandwidth rate{to.link == 0 ? whole : std::min(to.link, whole)};
+  const std::uint64_t link_share = link_share_of_transfer(bytes, rate, rules_.latency, rules_.bundled_handling);
   const bool is_new = transfers_.emplace(assignment.transfer, OrderTransfer{to.agent, order, link_share}).second;
   CONCLAVE_ASSERT(is_new);
   busy_bits_per_second_ += link_share;

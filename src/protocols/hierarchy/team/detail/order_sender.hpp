@@ -21,6 +21,11 @@
 
 namespace conclave {
 
+/// Returns the bits per second that a transfer takes from its sender's link until its end is known. A short transfer is
+/// in flight for most of that time, and the link must not stay idle meanwhile. One that can be merged takes nothing,
+/// because it would otherwise leave in another step than those that it could join.
+std::uint64_t link_share_of_transfer(std::uint64_t bytes, Bandwidth rate, Duration latency, Duration bundled_handling);
+
 /// Invariants: no two transfers have the same number, and the busy part of the link is the sum of the shares of the
 /// transfers that are under way.
 class OrderSender {
@@ -34,6 +39,8 @@ class OrderSender {
     bool direct_data = false;
     /// The name in the WorkKeys of the transfers.
     std::uint32_t transfer_name = 0;
+    /// See TeamRules.
+    Duration bundled_handling{};
   };
   struct Subordinate {
     AgentId agent = kNobody;

@@ -28,8 +28,10 @@ struct PredictionLimits {
   Duration verify{};
   /// False if team leaders lend each other no tasks.
   bool rebalance = true;
-  /// True if the planned cost of a message is the time to handle it, which only its receiver spends.
-  bool message_is_handling = false;
+  /// The cost of a message, of which a manager below `lead_needs` spends a multiple.
+  Duration lead_cost{};
+  /// True if managers bundle their messages.
+  bool bundles = false;
 };
 
 struct PredictionFacts {
@@ -72,7 +74,7 @@ struct TaskTotals {
 };
 
 /// The time for both sets at the busiest resource that `own` needs: all workers, the holders of one role, the root's
-/// link, or its handling of messages.
+/// link, or the busiest manager's processor.
 Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::vector<OrgNode>& nodes,
                      const PredictionFacts& facts);
 

@@ -1,0 +1,6 @@
+title: the members that a partition has cut off register again without deposing the root
+agents:
+  - { group: member, count: 400, stack: [hierarchy_member], handling: 5ms, hierarchy_member: { span: 5 } }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 100Mf } }, workload: { requests: 1 } }
+faults:
+  - { link: partition, between: ["member[0..2]", "member[3..399]"], from: 2s, until: 5s }
