@@ -1,4 +1,4 @@
-# A tree of 21 members whose span follows from the costs of a message. The job is a graph of 120 tasks in six layers; each is
+# A tree of 21 members in which each manager has four subordinates. The job is a graph of 120 tasks in six layers; each is
 # handed down the tree, computed on the worker's host and reported up again. What the root predicts stands beside what happens.
 title: a tree of managers and workers executes a job of 120 tasks
 seed: 7
@@ -7,7 +7,7 @@ agents:
   - group: member
     count: 21
     stack: [hierarchy_member]
-    hierarchy_member: { structure: tree, latency: 1ms, message_cost: 200us }
+    hierarchy_member: { structure: tree, span: 4, latency: 1ms, message_cost: 200us }
     handling: 20us
   - group: owner
     count: 1

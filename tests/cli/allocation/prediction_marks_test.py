@@ -28,7 +28,7 @@ class PredictionMarks(AllocationTest):
             with self.subTest(work=work, crypto=crypto):
                 document = short_hierarchy(9, {"structure": "flat"}, {"tasks": 100, "work": work}, {"requests": 1}, crypto=crypto)
                 job = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]
-                self.assertAlmostEqual(1, job["predicted"]["makespan_ns"] / job["measured"]["makespan_ns"], delta=0.05)
+                self.assertAlmostEqual(1, job["predicted"]["makespan"] / job["measured"]["makespan_ns"], delta=0.05)
 
     def test_a_core_link_for_which_transfers_compete_is_marked(self):
         """The prediction knows the job's own transfers, but not the upload of another group."""

@@ -39,7 +39,7 @@ class KnownAnswers(AllocationTest):
         outcome = report["outcome"]["hierarchy"]
         self.assertEqual((0, 0), (outcome["elections"], outcome["suspicions"]))
         self.assertLess(makespan_s(report), most_s)
-        predicted_s = first_job(report)["predicted"]["makespan_ns"] / 1e9
+        predicted_s = first_job(report)["predicted"]["makespan"] / 1e9
         self.assertAlmostEqual(predicted_s, makespan_s(report), delta=0.3 * makespan_s(report))
 
     @in_both_sizes

@@ -4,3 +4,8 @@ agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 100Mf } }, workload: { requests: 1 } }
 faults:
   - { link: partition, between: ["member[0..2]", "member[3..399]"], from: 2s, until: 5s }
+stop_at: 20s
+checks: [tree]
+expect:
+  values:
+    outcome.hierarchy.elections: 0
