@@ -103,7 +103,8 @@ class Readers(AllocationTest):
             with self.subTest(selection):
                 loss = {"link": "loss", "probability": "100%", "receivers": "member[0]", **selection}
                 document = small_tree(faults=[loss], stop_at="2s", checks=[{"completion": {"within": "1500ms"}}])
-                self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--out", "out", "--cause-runs=0", code=CHECK_FAILED)
+                self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--out", "out", "--cause-runs=0",
+                              code=CHECK_FAILED)
                 trace = (self.folder / "out/trace.jsonl").read_text()
                 self.assertIn('"hierarchy_bundle"', trace)
                 self.assertNotIn('"task_settled"', trace)

@@ -432,8 +432,8 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   if (wait > Duration() && wait > (predicted.upper - without_waits) / 2) predicted.upper = bound(true);
   if (facts.limits.handling > Duration()) {
     PerformancePredicted handled = refined(keeps_roles, true, true);
-    const Duration delay = handled.makespan - predicted.makespan;
-    if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + std::max(delay, Duration()));
+    const Duration delay = std::max(Duration(), handled.makespan - predicted.makespan);
+    if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + delay);
     predicted = handled;
   }
   predicted.other_choices = facts.limits.any_worker;
