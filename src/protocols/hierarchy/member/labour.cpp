@@ -138,21 +138,18 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
   compute(item, out);
 }
 
-/// Starts the task's next piece. With several cores, or without a known speed, it is all of a task or a time slice.
+/// Starts the rest of the task, or its next time slice.
 void Labour::compute(Item& item, Outbox& out) {
-  constexpr std::uint64_t kPiecesMost = 16;  // of a task, each of which takes a second or more
   const TaskDetails& details = item.details();
-  const std::uint64_t whole = flops_of(*item.order), second = truth_.machine.speed * details.cores;
-  const bool single = details.cores > 1 && second > 0;
-  std::uint64_t piece =
-      second == 0 || single ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
+  const std::uint64_t second = truth_.machine.speed * details.cores;
   const double slice = seconds(std::max(details.time_slice, kTimeSliceMin)) * static_cast<double>(second);
+  std::uint64_t piece = item.left;
   if (details.time_slice > Duration() && second > 0)
     piece = std::min(item.left, static_cast<std::uint64_t>(std::clamp(slice, 1.0, 1e19)));
   item.left -= piece;
   item.computation = ++computations_;
   annotate(item, false, out);
-  if (single) {
+  if (details.cores > 1 && second > 0) {
     const RecordPtr execution = share(ExecutionNote{.started = item.started, .cores = details.cores});
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
                          .note = share(ParallelNote{.threads = details.cores, .note = execution})});

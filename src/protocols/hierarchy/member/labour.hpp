@@ -1,6 +1,5 @@
 // The work of one agent: tasks one after the other, in the order of arrival, computed on its host. Who has less of a
-// skill than its role needs takes longer in that proportion. A long task is computed in pieces. A task that is called
-// off stops at once.
+// skill than its role needs takes longer in that proportion. A task that is called off stops at once.
 //
 // With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
 // it, unless a static schedule has them follow it.
@@ -106,7 +105,7 @@ class Labour {
     AgentId manager;
     OrderPtr order;
     std::uint64_t arrival = 0;  ///< Numbers the tasks as they arrive.
-    /// The key of its current piece or of its conversation; 0 if it waits.
+    /// The key of its current computation or of its conversation; 0 if it waits.
     std::uint64_t computation = 0;
     std::uint64_t left = 0;         ///< work that has not been begun; above 0 for a waiting task if it is preempted
     Time began{};                   ///< or resumed

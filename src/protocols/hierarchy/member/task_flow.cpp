@@ -17,7 +17,7 @@ namespace conclave {
 
 namespace {
 
-/// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
+/// A worker cuts a task into time slices by its machine's speed. A task that is sold is sold whole, so a member inside
 /// the `auctioned` layer works with no known speed.
 Profile labour_profile(Profile profile, const Deployment& deployment) {
   if (sells_work(deployment.estimate, deployment.group)) profile.machine.speed = 0;
