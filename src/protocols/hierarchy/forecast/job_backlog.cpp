@@ -27,7 +27,7 @@ void subtract_totals(TaskTotals& sum, const TaskTotals& part) {
 }  // namespace
 
 void JobBacklog::begin(std::uint64_t job, double size) {
-  CONCLAVE_ASSERT(!sizes_.contains(job) && sizes_.size() < UINT64_MAX / kInexactJobSize);
+  CONCLAVE_ASSERT(!sizes_.contains(job));
   sizes_[job] = static_cast<std::uint64_t>(std::min(size, static_cast<double>(kInexactJobSize)));
   total_size_ += sizes_[job];
   visited_.insert(job);

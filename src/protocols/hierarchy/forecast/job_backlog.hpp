@@ -52,7 +52,7 @@ class JobBacklog {
   bool has_exact_sums() const;
 
   std::map<std::uint64_t, std::uint64_t> sizes_;  ///< of all begun jobs, each limited to a size that is inexact
-  std::uint64_t total_size_ = 0;
+  __extension__ unsigned __int128 total_size_ = 0;
   std::set<std::uint64_t> visited_;
   std::optional<std::uint64_t> newcomer_;
 

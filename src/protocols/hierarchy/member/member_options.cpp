@@ -41,7 +41,7 @@ void add_plan(Params<MemberOptions>& table) {
            "ranks of their tasks. By default `arrival`, or `rank` if the scheduler gives priorities")
       .add("job_limit", &O::job_limit,
            "most jobs that may be open at the root, waiting or running; it refuses further ones. Unlimited by default",
-           {.least = 1, .most = 999})
+           {.least = 1})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores,

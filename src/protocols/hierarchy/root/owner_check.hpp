@@ -21,6 +21,7 @@ class OwnerCheck {
  public:
   /// The member has been elected. `patience` is the time before the first repetition of a query.
   void begin(Duration patience);
+  bool doubts_jobs() const { return patience_.has_value(); }
   /// True if the owner's jobs may begin. Only an agent for which owns_jobs() holds is asked.
   bool passed(const Roster& roster, AgentId owner) const;
   /// True if the job's owner has said that it has ended.

@@ -49,7 +49,7 @@ struct RootOffice::SharedState {
 
 RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
                        std::optional<JobOrder> order)
-    : shared_(std::make_unique<SharedState>(SharedState{std::move(rules), JobTable(kJobsMax, facts.direct_data)})),
+    : shared_(std::make_unique<SharedState>(SharedState{std::move(rules), JobTable(facts.direct_data)})),
       rules_(shared_->rules),
       jobs_(shared_->jobs),
       profiles_(shared_->profiles),
@@ -103,7 +103,7 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
     return details.origin == TaskOrigin::written && details.creator == kNoTask && details.previous == kNoTask;
   };
   if (!has_whole_script(*job) || !std::ranges::all_of(job->tasks, is_written)) return false;
-  if (!well_formed(job->tasks) || closed(job->job) || !jobs_.has_room()) return false;
+  if (!well_formed(job->tasks) || closed(job->job)) return false;
   rules_.jobs_overlap |= jobs_.size() > jobs_.open().count(job->job);
   return jobs_.offer(owner, job);
 }
@@ -144,9 +144,10 @@ void RootOffice::doubt_jobs(Duration patience) {
 }
 
 void RootOffice::ask_owners(const View& view, Epoch epoch, Outbox& out) {
-  if (!jobs_.has_waiting()) return;
+  // No job of an owner begins before it has answered, so its latest job is among those that wait.
   std::map<AgentId, std::uint64_t> latest;
-  for (const auto& [id, offer] : jobs_.open()) latest[offer.owner] = id;
+  if (!owner_check_->doubts_jobs()) return;
+  for (const Offer* offer : jobs_.waiting()) latest[offer->owner] = offer->job->job;
   for (const auto& [owner, id] : latest) owner_check_->ask(view, epoch, owner, id, out);
 }
 

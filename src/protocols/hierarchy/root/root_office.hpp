@@ -41,9 +41,6 @@
 
 namespace conclave {
 
-/// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
-inline constexpr std::size_t kJobsMax = 1000;
-
 class Forecaster;
 class OwnerCheck;
 class Timetable;

@@ -82,8 +82,8 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
   const TaskLedger& ledger = jobs_.begin(job.job, true_time(view), std::move(urgencies));
 
-  std::uint64_t first_arrival = offer.arrival;  // an older job may still wait for its owner's answer
-  for (const Offer* other : jobs_.waiting()) first_arrival = std::min(first_arrival, other->arrival);
+  // An older job may still wait for its owner's answer.
+  const std::uint64_t first_arrival = std::min(offer.arrival, jobs_.first_waiting_arrival());
   timetable_->add(ledger, has_priorities, offer.arrival, first_arrival);
   if (has_priorities && !plan.orders_only_jobs) timetable_->bind_task_order(job.job);
   forecaster_->note_arrival(view.now, ledger, timetable_->order(has_priorities), plan);

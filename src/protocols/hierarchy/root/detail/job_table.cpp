@@ -9,36 +9,37 @@
 namespace conclave {
 
 bool JobTable::offer(AgentId owner, const HierarchyJobPtr& job) {
-  CONCLAVE_ASSERT(has_room() && !reports_.contains(job->job));
+  CONCLAVE_ASSERT(!reports_.contains(job->job));
   latest_ = job;
   if (!open_.try_emplace(job->job, Entry{owner, job, offers_++}).second) return false;
 
   waiting_.insert(job->job);
+  waiting_arrivals_.insert(offers_ - 1);
   demands_.add(*job);
   return true;
 }
 
 void JobTable::erase(std::uint64_t job) {
+  const auto entry = open_.extract(job);
+  if (entry.empty()) return;
+
   waiting_.erase(job);
-  if (const auto entry = open_.extract(job); !entry.empty()) demands_.remove(*entry.mapped().job);
+  waiting_arrivals_.erase(entry.mapped().arrival);
+  demands_.remove(*entry.mapped().job);
 }
 
 TaskLedger& JobTable::begin(std::uint64_t job, Time now, std::vector<Duration> urgencies) {
   Entry& entry = open_.at(job);
   CONCLAVE_ASSERT(!entry.ledger && entry.failures.empty());
   waiting_.erase(job);
+  waiting_arrivals_.erase(entry.arrival);
   return entry.ledger.emplace(entry.owner, entry.job, now, std::move(urgencies));
 }
 
 void JobTable::close(const ReportPtr& report) {
   erase(report->job);
-
-  if (reports_.insert_or_assign(report->job, report).second) closing_order_.push_back(report->job);
-  if (reports_.size() > capacity_) {
-    reports_.erase(closing_order_.front());
-    closing_order_.pop_front();
-  }
-  CONCLAVE_ASSERT(waiting_.size() <= open_.size() && reports_.size() == closing_order_.size());
+  reports_[report->job] = report;
+  CONCLAVE_ASSERT(waiting_.size() <= open_.size() && waiting_.size() == waiting_arrivals_.size());
 }
 
 void JobTable::drop(std::uint64_t job) {
@@ -50,6 +51,7 @@ void JobTable::forget_progress() {
   for (auto& [id, entry] : open_) {
     entry = {.owner = entry.owner, .job = entry.job, .arrival = entry.arrival, .is_analysed = entry.is_analysed};
     waiting_.insert(id);
+    waiting_arrivals_.insert(entry.arrival);
   }
 }
 

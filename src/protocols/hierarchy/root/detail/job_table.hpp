@@ -8,7 +8,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -38,13 +37,12 @@ class JobTable {
     bool is_analysed = false;
   };
 
-  /// It holds at most `capacity` open jobs, and the reports of as many closed ones. With `direct_data`, large results
-  /// stay at their workers.
-  JobTable(std::size_t capacity, bool direct_data) : capacity_(capacity), direct_data_(direct_data) {}
+  /// With `direct_data`, large results stay at their workers.
+  explicit JobTable(bool direct_data) : direct_data_(direct_data) {}
 
   // Transitions.
 
-  /// Returns false if the job is open already. Requires room, and a job that has no report.
+  /// Returns false if the job is open already. Requires a job that has no report.
   bool offer(AgentId owner, const HierarchyJobPtr& job);
   /// Requires a waiting job, and the urgency of each written task.
   TaskLedger& begin(std::uint64_t job, Time now, std::vector<Duration> urgencies);
@@ -70,17 +68,20 @@ class JobTable {
   const std::map<std::uint64_t, Entry>& open() const { return open_; }
   bool empty() const { return open_.empty(); }
   std::size_t size() const { return open_.size(); }
-  bool has_room() const { return open_.size() < capacity_; }
   std::size_t begun() const { return open_.size() - waiting_.size(); }
   bool has_waiting() const { return !waiting_.empty(); }
   /// The waiting jobs, in the order of their numbers.
   std::vector<const Entry*> waiting() const;
+  /// The lowest `arrival` of a waiting job, or UINT64_MAX if none waits.
+  std::uint64_t first_waiting_arrival() const {
+    return waiting_arrivals_.empty() ? UINT64_MAX : *waiting_arrivals_.begin();
+  }
   /// The ledgers of the begun jobs, in the order of their numbers.
   std::vector<const TaskLedger*> ledgers() const;
   /// Returns null unless the job has begun.
   TaskLedger* ledger(std::uint64_t job);
   const TaskLedger* ledger(std::uint64_t job) const;
-  /// Returns null unless the job is among the latest closed ones.
+  /// Returns null unless the job is closed.
   const HierarchyReport* report(std::uint64_t job) const;
   /// Requires an open job.
   bool has_failed(TaskName name) const { return open_.at(name.job).failures.contains(name.task); }
@@ -107,15 +108,14 @@ class JobTable {
   void erase(std::uint64_t job);
   bool needs_role(const Entry& entry, std::uint32_t task) const;
 
-  std::size_t capacity_;
   bool direct_data_;
   std::map<std::uint64_t, Entry> open_;
   /// The jobs whose entries have no ledger.
   std::set<std::uint64_t> waiting_;
+  std::set<std::uint64_t> waiting_arrivals_;
   JobDemands demands_;
+  /// An owner that has missed a report can offer its job again at any later time, so none is forgotten.
   std::map<std::uint64_t, ReportPtr> reports_;
-  /// The jobs of `reports_`, with the oldest first.
-  std::deque<std::uint64_t> closing_order_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_;
 };
