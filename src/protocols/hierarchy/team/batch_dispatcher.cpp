@@ -7,13 +7,6 @@
 
 namespace conclave {
 
-namespace {
-
-/// A pass examines at most this many tasks behind the first one that waits.
-constexpr std::size_t kBackfillDepthMax = 100;
-
-}  // namespace
-
 BatchDispatcher::BatchDispatcher(const TeamRules& rules, const WorkerEstimates& estimates, Subordinates& subordinates,
                                  TeamTasks& tasks, const WorkerChoice& choice)
     : rules_(rules), estimates_(estimates), subordinates_(subordinates), tasks_(tasks), choice_(choice) {
@@ -85,6 +78,18 @@ Workforce::Choice BatchDispatcher::first_fit(const View& view, const HierarchyDe
   return best;
 }
 
+/// Returns false if no task of the order's class can start beside the reservation, unless it has less than this work.
+bool BatchDispatcher::may_backfill(const View& view, HierarchyDelegate order, std::uint64_t flops,
+                                   const Reserved& reserved) const {
+  if (!details_of(order.task).follows_speed()) return true;
+
+  order.task.flops = flops;
+  order.task.bytes = 0;
+  order.task.after.clear();
+  order.task.takes.clear();
+  return first_fit(view, order, reserved).worker != kNobody;
+}
+
 /// Like first_fit(), but a scheduler that chooses workers has the last word.
 Workforce::Choice BatchDispatcher::choose_now(const View& view, const HierarchyDelegate& order,
                                               const std::optional<Reserved>& reserved) const {
@@ -129,9 +134,8 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
   std::vector<OrderPtr> own;
   std::optional<Reserved> reserved;
   std::optional<std::uint64_t> blocking_job;
-  std::size_t depth = 0;
   TaskQueue::Pass pass = tasks_.begin_pass();
-  while (pass.has_task() && !batch_index_.open().empty() && depth < kBackfillDepthMax) {
+  while (pass.has_task() && !batch_index_.open().empty()) {
     const OrderPtr order = pass.order();
     if (!pass.examine(false)) continue;
     if (falls_to_manager(view.self, *order)) {
@@ -146,7 +150,6 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
     }
 
     if (blocking_job && order->name.job != *blocking_job) break;
-    if (reserved) depth++;
     const WorkerResources needs = resources_for(*order);
     const Workforce::Choice choice = is_unmet(needs) ? Workforce::Choice() : choose_now(view, *order, reserved);
     if (choice.worker == kNobody) {
@@ -155,7 +158,10 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
       // With backfilling, a shorter task of the same class may still fit.
       if (rules_.backfills && !reserved) reserved = reserve(view.now, *order);
       if (!rules_.backfills && is_wide(*order)) blocking_job = order->name.job;
-      if (!rules_.backfills && stands_for_class(*order)) pass.skip_class();
+      const bool is_hopeless =
+          !rules_.backfills ||
+          (reserved && (is_unmet(needs) || !may_backfill(view, *order, pass.least_flops_of_class(), *reserved)));
+      if (is_hopeless && stands_for_class(*order)) pass.skip_class();
       pass.leave();
       continue;
     }

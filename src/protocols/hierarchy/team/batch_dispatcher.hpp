@@ -67,6 +67,7 @@ class BatchDispatcher {
   bool falls_to_manager(AgentId manager, const HierarchyDelegate& order) const;
   Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order,
                               const std::optional<Reserved>& reserved) const;
+  bool may_backfill(const View& view, HierarchyDelegate order, std::uint64_t flops, const Reserved& reserved) const;
   Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order,
                                const std::optional<Reserved>& reserved) const;
   std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order);

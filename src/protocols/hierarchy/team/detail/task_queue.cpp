@@ -31,8 +31,9 @@ void TaskQueue::add(const OrderPtr& order) {
   const Rank rank = rank_of(*order);
   const std::uint64_t job = order->name.job;
   if (tasks_.emplace(rank, unplanned_jobs_.contains(job) ? without_plan(order) : order).second) tasks_of_job_[job]++;
-  Rank& first = first_ranks_.try_emplace(placement_class(*order), rank).first->second;
-  first = std::min(first, rank);
+  const std::uint64_t flops = order->task.flops;
+  ClassBounds& bounds = classes_.try_emplace(placement_class(*order), ClassBounds{rank, flops}).first->second;
+  bounds = {std::min(bounds.first, rank), std::min(bounds.least_flops, flops)};
 }
 
 TaskQueue::Position TaskQueue::erase(Position position) {
@@ -89,10 +90,12 @@ void TaskQueue::drop_plans_of_jobs(const std::set<TaskName>& open_tasks) {
 
 bool TaskQueue::Pass::examine(bool skips_class) {
   examined_class_ = placement_class(*order());
-  if (met_.insert(examined_class_).second) {
-    const auto indexed = queue_.first_ranks_.find(examined_class_);
-    CONCLAVE_ASSERT(indexed != queue_.first_ranks_.end() && indexed->second <= position_->first);
-    indexed->second = position_->first;
+  const auto [met, is_new] = met_.try_emplace(examined_class_, UINT64_MAX);
+  met->second = std::min(met->second, order()->task.flops);
+  if (is_new) {
+    const auto indexed = queue_.classes_.find(examined_class_);
+    CONCLAVE_ASSERT(indexed != queue_.classes_.end() && indexed->second.first <= position_->first);
+    indexed->second.first = position_->first;
   }
 
   if (skips_class) skip_class();
@@ -105,17 +108,19 @@ bool TaskQueue::Pass::examine(bool skips_class) {
 /// The next position that may have a task whose class is not skipped.
 TaskQueue::Position TaskQueue::Pass::next_of_other_class() const {
   std::optional<Rank> next;
-  for (const auto& [each, first] : queue_.first_ranks_) {
+  for (const auto& [each, bounds] : queue_.classes_) {
     if (skipped_.contains(each)) continue;
-    if (first <= position_->first) return std::next(position_);
-    next = std::min(first, next.value_or(first));
+    if (bounds.first <= position_->first) return std::next(position_);
+    next = std::min(bounds.first, next.value_or(bounds.first));
   }
   return next ? queue_.tasks_.lower_bound(*next) : std::next(position_);
 }
 
 void TaskQueue::Pass::finish() {
   if (position_ != queue_.end()) return;
-  std::erase_if(queue_.first_ranks_, [&](const auto& each) { return !met_.contains(each.first); });
+  std::erase_if(queue_.classes_, [&](const auto& each) { return !met_.contains(each.first); });
+  for (const auto& [each, least_flops] : met_)
+    if (!skipped_.contains(each)) queue_.classes_.at(each).least_flops = least_flops;
 }
 
 }  // namespace conclave

@@ -18,7 +18,8 @@
 
 namespace conclave {
 
-/// Invariant: the index has the class of every waiting task, with a rank that no task of that class precedes.
+/// Invariant: the index has the class of every waiting task, with a rank that no task of that class precedes, and an
+/// amount of work that none is below.
 class TaskQueue {
  public:
   /// The priority, turn, urgency and name of a task. The lowest rank goes first.
@@ -84,6 +85,11 @@ class TaskQueue {
   void drop_plans_of_jobs(const std::set<TaskName>& open_tasks);
 
  private:
+  struct ClassBounds {
+    Rank first;
+    std::uint64_t least_flops = 0;
+  };
+
   static Rank rank_of(const HierarchyDelegate& order);
   /// Returns the next position.
   Position erase(Position position);
@@ -92,7 +98,7 @@ class TaskQueue {
   /// The number of waiting tasks of each job that has any.
   std::map<std::uint64_t, std::size_t> tasks_of_job_;
   /// The index of classes. It keeps a class whose tasks have left until a pass has reached the end of the queue.
-  std::map<PlacementClass, Rank> first_ranks_;
+  std::map<PlacementClass, ClassBounds> classes_;
   /// The incident for which each paused task waits.
   std::map<TaskName, std::uint64_t> paused_;
   /// The jobs whose tasks lose their planned workers when they are added.
@@ -107,7 +113,7 @@ class TaskQueue::Pass {
 
   /// Returns false at the end of the queue, and once all classes are skipped. The methods below, except finish(),
   /// require a current task.
-  bool has_task() const { return position_ != queue_.end() && skipped_.size() < queue_.first_ranks_.size(); }
+  bool has_task() const { return position_ != queue_.end() && skipped_.size() < queue_.classes_.size(); }
   Position position() const { return position_; }
   const OrderPtr& order() const { return position_->second; }
 
@@ -116,11 +122,14 @@ class TaskQueue::Pass {
   bool examine(bool skips_class);
   /// The later tasks of the examined task's class are not offered in this pass.
   void skip_class() { skipped_.insert(examined_class_); }
+  /// No waiting task of the examined task's class has less work.
+  std::uint64_t least_flops_of_class() const { return queue_.classes_.at(examined_class_).least_flops; }
   /// Leaves the current task in the queue, and moves on.
   void leave() { ++position_; }
   /// Removes the current task from the queue, and moves on.
   void take() { position_ = queue_.erase(position_); }
-  /// If the pass has reached the end, removes the classes that it has not met from the index.
+  /// If the pass has reached the end, removes the classes that it has not met from the index, and renews the least
+  /// work of those that it has not skipped.
   void finish();
 
  private:
@@ -129,7 +138,8 @@ class TaskQueue::Pass {
   TaskQueue& queue_;
   Position position_;
   PlacementClass examined_class_;
-  std::set<PlacementClass> met_;
+  /// The least work among the examined tasks of each class.
+  std::map<PlacementClass, std::uint64_t> met_;
   std::set<PlacementClass> skipped_;
   /// True if the previous task was skipped. One jump is enough for a run of skipped tasks.
   bool skipping_ = false;
