@@ -32,12 +32,6 @@ double heaviest_chain(const std::vector<JobTask>& tasks, std::vector<double> wei
   return heaviest;
 }
 
-/// Operations per second at one kind of task.
-struct ComputePower {
-  double total = 0;
-  double fastest_core = 0;
-};
-
 ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSection>& roles, std::uint32_t kind,
                           const PredictionFacts& facts) {
   struct Host {
@@ -77,22 +71,36 @@ std::pair<double, double> least_by_table(const JobTask& task, const Profiles& pr
   return least;
 }
 
+/// The total power of the members that have at least these cores and this memory.
+double power_for_needs(std::uint32_t cores, std::uint64_t memory, const Profiles& profiles, KnownPowers& known,
+                       const PredictionFacts& facts) {
+  const auto memory_of = [](const Profile& profile) { return profile.machine.memory.value_or(UINT64_MAX); };
+  if (known.memories.empty())
+    for (const auto& [agent, profile] : profiles) known.memories.insert(memory_of(profile));
+  const auto enough = known.memories.lower_bound(memory);
+  if (enough == known.memories.end()) return 0;
+
+  const auto [power, is_new] = known.by_needs.try_emplace({cores, *enough});
+  if (!is_new) return power->second;
+  Profiles able = profiles;
+  std::erase_if(able, [&](const auto& each) {
+    return each.second.machine.cores < cores || memory_of(each.second) < memory;
+  });
+  return power->second = power_of_all(able, {}, kNoSkill, facts).total;
+}
+
 /// The longest time that the members with enough cores and memory need for all tasks with the same such needs.
 double least_by_needs(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                      const Profiles& profiles, const PredictionFacts& facts) {
+                      const Profiles& profiles, KnownPowers& known, const PredictionFacts& facts) {
   std::map<std::pair<std::uint32_t, std::uint64_t>, double> work;  // by cores and memory
   for (std::uint32_t task = 0; task < tasks.size(); task++)
     if (const TaskDetails& needs = details_of(tasks[task]); needs.constrained() && needs.times.empty() && counted(task))
       work[{needs.cores, needs.memory}] += static_cast<double>(tasks[task].actual_flops);
 
   double least = 0;
-  for (const auto& [needs, flops] : work) {
-    Profiles able = profiles;
-    std::erase_if(able, [cores = needs.first, memory = needs.second](const auto& each) {
-      return each.second.machine.cores < cores || each.second.machine.memory.value_or(UINT64_MAX) < memory;
-    });
-    if (!able.empty()) least = std::max(least, flops / power_of_all(able, {}, kNoSkill, facts).total);
-  }
+  for (const auto& [needs, flops] : work)
+    if (const double power = power_for_needs(needs.first, needs.second, profiles, known, facts); power > 0)
+      least = std::max(least, flops / power);
   return least;
 }
 
@@ -244,9 +252,10 @@ class UpperBound {
 }  // namespace
 
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
-                        const std::function<double(const std::vector<double>&)>& critical_path) {
-  std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
+                        const Profiles& profiles, KnownPowers& known, const std::vector<RoleSection>& roles,
+                        const PredictionFacts& facts, const std::function<double(const std::vector<double>&)>& critical_path) {
+  std::map<std::uint32_t, ComputePower>& powers = known.by_kind;
+  if (!powers.contains(kNoSkill)) powers[kNoSkill] = power_of_all(profiles, roles, kNoSkill, facts);
   std::map<std::uint32_t, double> work;  // for each kind; kNoSkill has the total
   std::vector<double> times(tasks.size());
   for (std::uint32_t task = 0; task < tasks.size(); task++) {
@@ -266,7 +275,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
 
-  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, facts));
+  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, known, facts));
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
 }

@@ -323,7 +323,7 @@ bool Reorganiser::add_spares(const View& view, Outbox& out) {
 /// Reassigns roles before jobs begin, because they may need a vacant role or another mix of roles than earlier jobs.
 void Reorganiser::refill_roles(const View& view, Outbox& out) {
   if (add_spares(view, out)) return;
-  if (office_.can_refill(view.self, place_.nodes())) {
+  if (!office_.is_staffed(place_.nodes()) && office_.can_refill(view.self, place_.nodes())) {
     begin_forced_revision("a job needs a vacant role", kNobody, out);
     return enact(view, place_.nodes(), out);
   }

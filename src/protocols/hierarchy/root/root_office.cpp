@@ -80,6 +80,7 @@ Duration RootOffice::price_of(std::size_t members) const {
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
+  powers_ = {};
   abilities_.correct_claim(agent, profile);
   profiles_[agent] = std::move(profile);
 }
@@ -363,6 +364,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
     profile.machine.speed = node.speed;
     profile.machine.memory = node.memory;
     declared_.try_emplace(node.holder, profile);
+    powers_ = {};
     profiles_[node.holder] = std::move(profile);
   }
 }
@@ -602,7 +604,8 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
   // The durations of calls depend on the organisation, so they give no bound for other ones.
   if (!report.calls && !is_abandoned(report))
     out.emit(MakespanBounded{
-        .job = job, .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_, chain)});
+        .job = job,
+        .lower = least_makespan(ledger.job().tasks, completed, declared_, powers_, rules_.roles, facts_, chain)});
   finished_.push_back(share(std::move(report)));
   out.send(ledger.owner(), finished_.back());
 }
@@ -624,6 +627,22 @@ bool RootOffice::can_refill(AgentId root, const std::vector<OrgNode>& nodes) con
   };
   const auto now = shortfall(nodes);
   return now != decltype(now)() && shortfall(choose_plan(root, {}).nodes) < now;
+}
+
+bool RootOffice::is_staffed(const std::vector<OrgNode>& nodes) const {
+  const std::uint32_t needed = jobs_.needed_kinds(rules_.roles.size());
+  for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++) {
+    if (!has_kind(needed, kind)) continue;
+    const auto can_take = [kind](const OrgNode& node) { return has_kind(node.skills, kind); };
+    std::uint32_t missing = rules_.roles[kind].fewest;
+    for (auto node = nodes.begin(); node != nodes.end() && missing > 0; ++node)
+      missing -= assigned_roles(*node) >> kind & 1;
+    if (missing > 0 || std::ranges::none_of(nodes, can_take)) return false;
+  }
+
+  return std::ranges::all_of(jobs_.demands().constraints(), [&](const auto& each) {
+    return unmet_needs({each.second.example}, nodes, profiles_, rules_).empty();
+  });
 }
 
 std::uint32_t RootOffice::full_roles(const std::vector<OrgNode>& nodes) const {

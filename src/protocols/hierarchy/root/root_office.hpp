@@ -26,6 +26,7 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
 #include "protocols/hierarchy/root/detail/member_network.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
@@ -128,6 +129,8 @@ class RootOffice {
   std::uint32_t full_roles(const std::vector<OrgNode>& nodes) const;
   /// True if a new design would fill a role that the open jobs need and that is vacant in these nodes.
   bool can_refill(AgentId root, const std::vector<OrgNode>& nodes) const;
+  /// True if these appointed nodes have all holders and workers that the open jobs need. It stops at the first ones.
+  bool is_staffed(const std::vector<OrgNode>& nodes) const;
   /// Whether an agent may report to that manager: sites far apart have managers of their own.
   bool near(AgentId agent, AgentId manager) const;
   struct Change {
@@ -240,6 +243,7 @@ class RootOffice {
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
   Profiles declared_;            ///< of all that have ever registered, as they claimed
+  KnownPowers powers_;           ///< of `declared_`
   std::vector<ReportPtr> finished_;
   bool planned_ = false;  ///< a plan has been made and not enacted
   void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);

@@ -32,7 +32,8 @@ void BatchDispatcher::file_worker(AgentId worker) {
   batch_index_.file(worker, {.has_room = subordinate.history.joined && subordinate.free_cores() > 0,
                              .is_on = pool_ && pool_->is_on(worker),
                              .accepts_tasks = subordinate.accepts_tasks()});
-  resource_index_.file(worker, subordinate.accepts_tasks() ? subordinate.free_resources() : WorkerResources());
+  resource_index_.file(worker, subordinate.accepts_tasks() ? subordinate.free_resources() : WorkerResources(),
+                       estimates_.top_speed(worker));
 }
 
 /// Returns true if the worker may have the task once it is free.
@@ -64,11 +65,20 @@ Workforce::Choice BatchDispatcher::first_fit(const View& view, const HierarchyDe
   const Workforce& workforce = estimates_.workforce();
   const WorkerResources needs = resources_for(order);
   Workforce::Choice best{.done = kFarFuture};
+
+  // Inputs can only delay a task, and the search passes over the workers that could not win even without them.
+  const OrderSender& sender = tasks_.sender();
+  const Time earliest = view.now + sender.routes().least_delay(sender.traffic_of(order, 0));
+  const TaskDetails& details = details_of(order.task);
+  const auto can_win = [&](std::uint64_t speed) {
+    return !details.follows_speed() || earliest + work_time(order.task.flops, speed) / details.cores < best.done;
+  };
+
   ResourceIndex::WorkersWithRoom workers(resource_index_, needs);
-  for (AgentId worker = workers.next(); worker != kNobody; worker = workers.next()) {
+  for (AgentId worker = workers.next(can_win); worker != kNobody; worker = workers.next(can_win)) {
     if (!is_eligible(subordinates_.at(worker), order)) continue;
 
-    const Time arrival = tasks_.sender().arrival_time(view.now, order, worker);
+    const Time arrival = sender.arrival_time(view.now, order, worker);
     Workforce::Choice choice = workforce.of(worker, estimates_.work_of(order), arrival);
     choice.done = arrival + choice.takes;
     if (reserved && reserved->worker == worker && !reserved->slot.admits(needs, choice.done)) continue;

@@ -88,6 +88,7 @@ AgentMap<Subordinate> Subordinates::reset(const std::vector<OrgNode>& nodes) {
   AgentMap<Subordinate> former = std::exchange(all_, {});
   changed_.clear();
   cores_ = 0;
+  assignments_of_job_.clear();
 
   // The map is filled in ascending order, in which no insertion moves an entry.
   std::set<AgentId> direct;
@@ -116,6 +117,7 @@ void Subordinates::carry_over(Time now, Subordinate former, bool is_unchanged, s
   CONCLAVE_ASSERT(!subordinate.history.joined && !subordinate.has_tasks());
   subordinate.record = std::move(former.record);
   subordinate.record.given.carry_over();
+  for (const auto& [name, given] : subordinate.record.given) count(given, 1);
 
   // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
   if (is_unchanged) {
@@ -178,7 +180,15 @@ void Subordinates::note_window_change() {
   for (const auto& [agent, subordinate] : all_) estimates_.unmark(agent);
 }
 
+void Subordinates::count(const TaskAssignment& assignment, int change) {
+  const auto open = assignments_of_job_.try_emplace(assignment.order->name.job).first;
+  open->second += change;
+  CONCLAVE_ASSERT(open->second >= 0);
+  if (open->second == 0) assignments_of_job_.erase(open);
+}
+
 void Subordinates::assign(AgentId agent, TaskAssignment assignment) {
+  count(assignment, 1);
   all_.at(agent).record.given.assign(std::move(assignment));
   note_change(agent);
 }
@@ -191,6 +201,7 @@ TaskAssignment Subordinates::unassign(AgentId agent, TaskName name, Ending endin
 
   TaskAssignment ended = open->second;
   given.remove(open);
+  count(ended, -1);
   if (given.size() == 0) subordinate.branch.returned.clear();
   estimates_.unmark(agent);
   note_change(agent);

@@ -97,6 +97,7 @@ class Subordinates {
   void assign(AgentId agent, TaskAssignment assignment);
   /// Ends an open assignment, and returns it.
   TaskAssignment unassign(AgentId agent, TaskName name, Ending ending);
+  bool has_assignment_of(std::uint64_t job) const { return assignments_of_job_.contains(job); }
   /// Returns an open assignment for the changes that BranchAssignments allows in place. No cache depends on those.
   TaskAssignment& assignment(AgentId agent, TaskName name) { return all_.at(agent).record.given.at(name); }
   /// Describes any agent to the OrderSender, which also changes assignments only in place.
@@ -159,6 +160,7 @@ class Subordinates {
   void note_change(AgentId agent) {
     if (rules_.is_batch_system()) changed_.insert(agent);
   }
+  void count(const TaskAssignment& assignment, int change);
   /// Returns null unless checks_silence().
   BranchSilence* silence_of(Subordinate& subordinate) const;
 
@@ -166,6 +168,8 @@ class Subordinates {
   WorkerEstimates& estimates_;
   AgentMap<Subordinate> all_;
   std::size_t cores_ = 0;
+  /// The number of open assignments of each job that has any.
+  std::map<std::uint64_t, std::int64_t> assignments_of_job_;
   /// True once watch_silence() has been called, which happens only if tasks have a timeout.
   bool checks_silence_ = false;
   std::set<AgentId> changed_;

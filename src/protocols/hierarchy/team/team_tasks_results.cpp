@@ -143,6 +143,7 @@ void TeamTasks::forget(const View& view, std::uint64_t job) {
   queue_.remove_job(job);
 
   for (const auto& [agent, subordinate] : subordinates_.all()) {
+    if (!subordinates_.has_assignment_of(job)) return;
     const TaskAssignments& given = subordinate.record.given.tasks();
     for (auto next = given.lower_bound({job, 0}); next != given.end() && next->first.job == job;)
       take(view, agent, (next++)->first, Subordinates::Ending::dropped);

@@ -37,6 +37,11 @@ class WorkerEstimates {
   /// Returns the subordinate in whose branch the worker is. Requires a worker of the workforce.
   AgentId branch_of(AgentId worker) const { return agent(workforce_.kind(worker).branch); }
 
+  /// Returns the highest speed that the worker can be assumed to have until its next result, or 0 for another agent.
+  std::uint64_t top_speed(AgentId worker) const {
+    return workforce_.has(worker) ? std::max(workforce_.kind(worker).speed, speeds_.declared_speed(worker)) : 0;
+  }
+
   /// Describes the task for a search of the workforce. The result borrows from the order.
   Workforce::Work work_of(const HierarchyDelegate& order) const {
     return {.flops = order.task.flops,

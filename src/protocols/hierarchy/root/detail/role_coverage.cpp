@@ -19,8 +19,8 @@ constexpr std::uint32_t kAnything = 1u << 31;
 std::uint32_t RoleCoverage::update(const std::vector<OrgNode>& nodes, std::uint32_t needed) {
   const std::uint32_t vacant_before = vacant_;
   needed_ = vacant_ = needed;
-  for (const OrgNode& node : nodes) vacant_ &= ~node.skills;
-  own_kinds_ = kinds_left_to_root(nodes, needed, profiles_, rules_);
+  for (auto node = nodes.begin(); node != nodes.end() && vacant_ != 0; ++node) vacant_ &= ~node->skills;
+  own_kinds_ = vacant_ == 0 ? 0 : kinds_left_to_root(nodes, needed, profiles_, rules_);
   lone_root_ = nodes.size() == 1 ? nodes[0].holder : kNobody;
   CONCLAVE_ASSERT((own_kinds_ & ~vacant_) == 0);
   return vacant_ & ~vacant_before;

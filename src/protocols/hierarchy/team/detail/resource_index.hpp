@@ -23,18 +23,22 @@ class ResourceIndex {
  public:
   /// Requires ascending workers. None of them has anything free yet.
   explicit ResourceIndex(std::vector<AgentId> workers = {})
-      : workers_(std::move(workers)), leaves_(std::bit_ceil(workers_.size())), most_free_(2 * leaves_) {}
+      : workers_(std::move(workers)), leaves_(std::bit_ceil(workers_.size())), most_free_(2 * leaves_),
+        fastest_(2 * leaves_) {}
 
-  /// Call this after any change of the worker's tasks. `free` is zero if it accepts no task.
-  void file(AgentId worker, const WorkerResources& free) {
+  /// Call this after any change of the worker's tasks. `free` is zero if it accepts no task. The worker
+  /// is not faster than `speed` until it is filed again.
+  void file(AgentId worker, const WorkerResources& free, std::uint64_t speed = 1) {
     const auto position = static_cast<std::uint32_t>(std::ranges::lower_bound(workers_, worker) - workers_.begin());
     CONCLAVE_ASSERT(position < workers_.size() && workers_[position] == worker);
     starts_.note_change(position, leaves_);
 
     most_free_[leaves_ + position] = free;
+    fastest_[leaves_ + position] = free.cores > 0 ? speed : 0;
     for (std::size_t node = (leaves_ + position) / 2; node > 0; node /= 2) {
       const WorkerResources &left = most_free_[2 * node], &right = most_free_[2 * node + 1];
       most_free_[node] = {std::max(left.cores, right.cores), std::max(left.memory, right.memory)};
+      fastest_[node] = std::max(fastest_[2 * node], fastest_[2 * node + 1]);
     }
   }
 
@@ -46,9 +50,15 @@ class ResourceIndex {
 
     /// Returns kNobody after the last one.
     AgentId next() {
+      return next([](std::uint64_t) { return true; });
+    }
+    /// The same, but it passes over the workers whose speed does not `suffice`. A higher speed must suffice if a lower
+    /// one does.
+    template <class Suffices>
+    AgentId next(const Suffices& suffices) {
       while (node_ != 0) {
         const std::size_t node = node_;
-        const bool may_fit = index_.most_free_[node].covers(needs_);
+        const bool may_fit = index_.most_free_[node].covers(needs_) && suffices(index_.fastest_[node]);
         if (may_fit && node < index_.leaves_) {
           node_ = 2 * node;
           continue;
@@ -111,6 +121,8 @@ class ResourceIndex {
   std::size_t leaves_;  ///< A power of two. Node 1 is the root, and the worker at position p is node `leaves_` + p.
   /// For each node, the most cores and the most memory that one worker below it has free.
   std::vector<WorkerResources> most_free_;
+  /// For each node, the highest speed of a worker below it that has a free core.
+  std::vector<std::uint64_t> fastest_;
   StartIndex starts_;
 };
 

@@ -43,6 +43,11 @@ class SpeedEstimates {
   /// declared keeps its correction, because it gets tasks, whose results keep the estimate current.
   void expire(Workforce& workforce, const WorkerLoads& loads, Time now);
 
+  /// Returns 0 for a worker of which there is no sample.
+  std::uint64_t declared_speed(AgentId worker) const {
+    const auto known = estimates_.find(worker);
+    return known == estimates_.end() ? 0 : known->second.declared_speed;
+  }
   bool is_corrected(AgentId worker) const { return corrected_.contains(worker); }
 
  private:
