@@ -37,6 +37,9 @@ std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob&
   if (job.predicted.other_choices && !backfills && !is_elastic)
     marks.push_back({"for the earliest finish times",
                      "each task goes to the worker that finishes it first, which this scheduler need not choose"});
+  if (job.predicted.sums_load)
+    marks.push_back({"from the sum of the open work",
+                     "the job waits for all open work of at least its priority, and no later job delays it"});
   if (job.predicted.ignores_fallback)
     marks.push_back(
         {"with `fallback: generalist`", "any worker does the tasks of a vacant role, as with `fallback: generalist`"});

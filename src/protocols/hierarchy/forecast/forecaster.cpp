@@ -123,14 +123,17 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
   PredictionQueue queue{.follows = worker_order(plan, job.tasks),
                         .stated_order = timetable_.stated_order(job.job),
                         .at_team_leaders = start.in_teams};
-  if (jobs_.begun() > 1) {
+  const Sight& sight = start.sight;
+  if (sight.unassigned) {
+    queue.backlog = sight.backlog;
+  } else if (jobs_.begun() > 1) {
     const BegunJobs jobs = begun_jobs(least_precedence(start.ledger));
-    queue.backlog = backlog(start.nodes, start.progress, jobs, tasks_ahead_of(start.ledger));
+    queue.backlog = backlog(sight.nodes(), sight.progress, jobs, tasks_ahead_of(start.ledger));
   }
-  for (const auto& [worker, wait] : start.start_up) queue.backlog[worker] += wait;
+  for (const auto& [worker, wait] : sight.start_up) queue.backlog[worker] += wait;
 
   const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
-    return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits);
+    return expect(start.epoch, job, sight.nodes(), workers, start.ledger.urgencies(), waits);
   };
   const PerformancePredicted planned = written(plan.workers, queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
@@ -143,28 +146,37 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
 /// The lower bound stays that of the written tasks.
 PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const {
   const HierarchyJob& job = *start.ledger.offered();
+  const Sight& sight = start.sight;
   const auto refined = [&] {
     PerformancePredicted whole =
-        expect_whole(start.epoch, job, start.nodes, draft.workers, start.ledger.urgencies(), draft.queue);
+        expect_whole(start.epoch, job, sight.nodes(), draft.workers, start.ledger.urgencies(), draft.queue);
     if (!job.later.empty()) whole.lower = std::min(draft.predicted.lower, whole.makespan);
     return whole;
   };
 
   PerformancePredicted predicted = job.later.empty() ? draft.predicted : refined();
-  add_queueing(predicted, start.ledger, start.nodes, start.progress);
+  add_queueing(predicted, start.ledger, sight);
 
   // In a stream, the simulated delay replaces the backlog, which it includes.
-  if (const std::optional<Duration> delay = stream_.delay({jobs_, timetable_, start.progress, start.nodes, facts_})) {
-    draft.queue.backlog = start.start_up;
+  const std::optional<Duration> delay =
+      sight.unassigned ? std::nullopt : stream_.delay({jobs_, timetable_, sight.progress, sight.nodes(), facts_});
+  if (delay) {
+    draft.queue.backlog = sight.start_up;
     PerformancePredicted simulated = refined();
     if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
-    add_queueing(simulated, start.ledger, start.nodes, start.progress);
+    add_queueing(simulated, start.ledger, sight);
     const double difference = seconds(std::chrono::abs(simulated.makespan - predicted.makespan));
     if (difference > 1.0 / kSimulationResolution * seconds(predicted.makespan)) predicted = simulated;
   }
 
   // The bound is for a job that has all workers to itself.
-  if (jobs_.begun() > 1 || !start.start_up.empty()) predicted.upper = {};
+  if (jobs_.begun() > 1 || !sight.start_up.empty()) predicted.upper = {};
+
+  // The workers that are not on a shortlist get no task of the job.
+  const auto is_worker = [](const OrgNode& node) { return node.skills != 0; };
+  if (const auto listed = static_cast<std::uint64_t>(std::ranges::count_if(sight.shortlist, is_worker)); listed > 0)
+    predicted.load_mean = predicted.load_mean * listed / sight.fleet.workers();
+  predicted.sums_load = sight.unassigned.has_value();
   return predicted;
 }
 

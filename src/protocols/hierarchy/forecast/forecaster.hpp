@@ -11,9 +11,12 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <vector>
 
+#include "protocols/hierarchy/forecast/fleet.hpp"
 #include "protocols/hierarchy/forecast/job_backlog.hpp"
+#include "protocols/hierarchy/forecast/open_work.hpp"
 #include "protocols/hierarchy/forecast/stream_forecast.hpp"
 #include "protocols/hierarchy/forecast/tree_simulation.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
@@ -59,26 +62,41 @@ class Forecaster {
 
   // Changes of the begun jobs.
 
-  void note_settled(std::uint64_t job) { backlog_.note_started(job); }
-  void forget(std::uint64_t job) { backlog_.end(job); }
-  void forget_all_jobs() { backlog_ = {}; }
+  void note_settled(const TaskLedger& ledger, const TaskLedger::Settled& settled);
+  void forget(std::uint64_t job);
+  void forget_all_jobs();
+  double open_flops() const { return open_work_.flops(); }
+  /// True if an organisation of so many workers, with the begun jobs, is too large to be visited for each new job.
+  bool is_large(std::size_t workers) const;
 
   // The forecast for a job that begins, in the order of the calls.
 
-  void note_progress(const TaskProgress& progress);
-  /// Each worker's time for the begun jobs' tasks that this job cannot overtake by its priority.
-  std::map<AgentId, Duration> backlog_before(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                             const TaskProgress& progress) const;
+  /// The workers and the load that one forecast knows (forecaster_sight.cpp).
+  struct Sight {
+    const Fleet& fleet;
+    /// The part of the organisation that the job would use. It is empty if the forecast visits all workers.
+    std::vector<OrgNode> shortlist{};
+    /// The work of other jobs that has no worker yet. It is set if the forecast does not visit these jobs.
+    std::optional<TaskTotals> unassigned{};
+    /// It is empty unless the forecast visits the other jobs.
+    TaskProgress progress{};
+    /// Each worker's time for the begun jobs' tasks that this job cannot overtake by its priority. It is empty if no
+    /// job has begun.
+    std::map<AgentId, Duration> backlog{};
+    /// The time until each worker of an elastic pool can be ready. It is empty without a pool.
+    std::map<AgentId, Duration> start_up{};
+
+    const std::vector<OrgNode>& nodes() const { return shortlist.empty() ? fleet.nodes() : shortlist; }
+  };
+  /// Requires a job that has not begun. The result borrows the fleet.
+  Sight look_at(const HierarchyJob& job, const Fleet& fleet, Team& team, Time now, bool may_shortlist);
   /// Requires that the job is in the timetable.
   void note_arrival(Time now, const TaskLedger& ledger, JobOrder order, const JobSchedule& plan);
   struct Start {
     Epoch epoch;
     const TaskLedger& ledger;
-    const std::vector<OrgNode>& nodes;
-    const TaskProgress& progress;
+    const Sight& sight;
     bool in_teams = false;
-    /// The time until each worker of an elastic pool can be ready. Empty without a pool.
-    std::map<AgentId, Duration> start_up{};
   };
   struct Draft {
     /// The prediction for the written tasks.
@@ -104,7 +122,14 @@ class Forecaster {
                                     const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
                                     PredictionQueue queue) const;
 
+  // forecaster_sight.cpp
+  std::map<AgentId, Duration> summed_backlog(const Sight& sight, const Workforce& workforce, Time now) const;
+  void note_open_task(const TaskLedger& ledger, std::uint32_t number);
+
   // forecaster_queueing.cpp
+  static std::uint32_t lowest_priority(const HierarchyJob& job);
+  std::map<AgentId, Duration> backlog_before(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                             const TaskProgress& progress) const;
   Precedence precedence(const TaskLedger& ledger, std::uint32_t task) const;
   Precedence least_precedence(const TaskLedger& ledger) const;
   TaskFilter tasks_ahead_of(const TaskLedger& ledger) const;
@@ -114,8 +139,7 @@ class Forecaster {
   std::map<AgentId, Duration> backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
                                       const BegunJobs& jobs, const TaskFilter& counts) const;
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
-  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                    const TaskProgress& progress) const;
+  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const Sight& sight) const;
 
   const PlanningRules& rules_;
   const Profiles& profiles_;
@@ -125,6 +149,7 @@ class Forecaster {
   MemberNetwork network_;
   StreamForecast stream_;
   JobBacklog backlog_;
+  OpenWork open_work_;
   Scheduler* previewed_scheduler_ = nullptr;
 };
 

@@ -11,12 +11,6 @@ namespace conclave {
 
 namespace {
 
-std::uint32_t lowest_priority(const HierarchyJob& job) {
-  std::uint32_t lowest = UINT32_MAX;
-  for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
-  return lowest;
-}
-
 /// Calls `visit(task, flops)` for each open task that `counts`, with the longest chain of such tasks that it waits for.
 template <class Counts, class Visit>
 void each_open_task(const TaskLedger& ledger, const Counts& counts, const Visit& visit) {
@@ -100,6 +94,12 @@ class BacklogEstimate {
 
 }  // namespace
 
+std::uint32_t Forecaster::lowest_priority(const HierarchyJob& job) {
+  std::uint32_t lowest = UINT32_MAX;
+  for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
+  return lowest;
+}
+
 Forecaster::Precedence Forecaster::precedence(const TaskLedger& ledger, std::uint32_t task) const {
   return {details_of(ledger.job().tasks[task]).priority, ~timetable_.turn({ledger.job().job, task}),
           ledger.urgency_of(task)};
@@ -119,10 +119,6 @@ Forecaster::TaskFilter Forecaster::tasks_ahead_of(const TaskLedger& ledger) cons
   };
 }
 
-void Forecaster::note_progress(const TaskProgress& progress) {
-  for (const auto& [name, given] : progress) backlog_.note_started(name.job);
-}
-
 /// The job before this one can queue only now, because an optional schedule lasts until the next job begins.
 void Forecaster::add_to_backlog(const TaskLedger& ledger) {
   const std::optional<std::uint64_t> previous = backlog_.newcomer();
@@ -132,6 +128,9 @@ void Forecaster::add_to_backlog(const TaskLedger& ledger) {
   for (const JobTask& task : ledger.job().tasks)
     size += static_cast<double>(task.flops) + static_cast<double>(task.bytes);
   backlog_.begin(ledger.job().job, size);
+
+  open_work_.begin(ledger.job().job, queued_work(ledger).chain_flops);
+  for (std::uint32_t task = 0; task < ledger.offered()->tasks.size(); task++) note_open_task(ledger, task);
 }
 
 /// Requires that no task of the job has a worker or has ended.
@@ -226,10 +225,12 @@ Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<O
 }
 
 /// The forecast knows the backlog of the workers. The tasks that are ahead also need the root's link and processor.
-void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
-                              const std::vector<OrgNode>& nodes, const TaskProgress& progress) const {
+void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const Sight& sight) const {
+  const std::vector<OrgNode>& nodes = sight.nodes();
+  const TaskProgress& progress = sight.progress;
   const TaskFilter is_ahead = tasks_ahead_of(ledger);
-  const BegunJobs jobs = begun_jobs(least_precedence(ledger));
+  const BegunJobs jobs =
+      sight.unassigned ? BegunJobs{{.expected = *sight.unassigned}, {&ledger}} : begun_jobs(least_precedence(ledger));
   TaskTotals ahead = jobs.queued.expected, own;
   for (const TaskLedger* other : jobs.ledgers) {
     const std::vector<bool> is_contingent = contingent_tasks(*other->offered(), other);
@@ -247,8 +248,11 @@ void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger&
   if (!network_.is_even(nodes))
     facts.bandwidth = network_.link_of(profiles_.at(nodes[0].holder).machine, facts.bandwidth).download;
   const Duration alone = predicted.makespan;
-  const Duration queued =
-      std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts)) + blocking_time(ledger, nodes);
+
+  // A summed backlog already has the work ahead and the tasks that block a worker.
+  if (sight.unassigned) ahead.flops.clear();
+  const Duration blocked = sight.unassigned ? Duration() : blocking_time(ledger, nodes);
+  const Duration queued = std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts)) + blocked;
   if (queued > alone) set_makespan(predicted, queued);
 }
 

@@ -83,6 +83,7 @@ void RootOffice::note_profile(AgentId agent, Profile profile) {
   powers_ = {};
   abilities_.correct_claim(agent, profile);
   profiles_[agent] = std::move(profile);
+  fleet_.reset();
 }
 
 void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
@@ -227,6 +228,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   rate(nodes);
   done_.clear(), timetable_->drop_schedules();
   done_since_ = view.now;
+  fleet_.reset();
   for (OrgNode& node : nodes) {
     incumbency_.skills[node.holder] = assigned_roles(node);
     const auto known = held.find(node.position);
@@ -313,9 +315,18 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 }
 
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
-                                                           Probability margin) const {
+                                                           Probability margin) {
   if (rules_.switch_roles) return std::nullopt;
   if (rules_.roles.size() < 2 || jobs_.size() < 2 || !jobs_.has_waiting()) return std::nullopt;
+
+  // A comparison visits all workers and tasks, so a large organisation waits until the mix of work can have changed.
+  constexpr double kReviewedShare = 1.0 / 16;
+  for (const Offer* offer : jobs_.waiting())
+    for (const JobTask& task : offer->job->tasks) unreviewed_flops_ += static_cast<double>(task.flops);
+  if (forecaster_->is_large(nodes.size()) && unreviewed_flops_ < kReviewedShare * forecaster_->open_flops())
+    return std::nullopt;
+  unreviewed_flops_ = 0;
+
   const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
     rate(design);
@@ -383,12 +394,10 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
   std::map<std::uint64_t, const Offer*> waiting;  // by arrival
   for (const Offer* offer : jobs_.waiting())
     if (owner_check_->passed(view.roster, offer->owner)) waiting[offer->arrival] = offer;
-  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
-  if (!waiting.empty()) rate(now = nodes);
   for (const auto& [arrival, offer] : waiting) {
     const bool full = job_limit_ && jobs_.begun() >= *job_limit_;
     full ? end_without_result(epoch, offer->owner, offer->job->job, true, out)
-         : begin_job(view, epoch, *offer, now, team, out);
+         : begin_job(view, epoch, *offer, nodes, team, out);
   }
   for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, *jobs_.ledger(id), team, out);
 }
@@ -396,14 +405,10 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
 void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
                            Team& team, Outbox& out) {
   const std::uint64_t id = offer.job->job;
-  const TaskProgress progress = progress_of(team, view.now);
-  forecaster_->note_progress(progress);
-  JobSchedule plan = open_ledger(view, offer, nodes, progress);
+  PerformancePredicted predicted = schedule(view, epoch, offer, nodes, team);
   TaskLedger& ledger = *jobs_.ledger(id);
   if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
-  std::map<AgentId, Duration> start_up;
-  if (const BatchDispatcher* batch = team.batch_dispatcher()) start_up = batch->start_up_waits(view.now);
-  out.emit(schedule(epoch, ledger, nodes, progress, std::move(start_up), std::move(plan)));
+  out.emit(std::move(predicted));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
   for (const auto& [task, result] : jobs_.take_early_results(id)) {
@@ -523,7 +528,7 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
                              Outbox& out) {
   for (const TaskLedger::Settled& each : settled) {
     timetable_->note_settled({ledger.job().job, each.task});
-    forecaster_->note_settled(ledger.job().job);
+    forecaster_->note_settled(ledger, each);
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,
@@ -579,8 +584,9 @@ void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
 }
 
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
-  if (const auto known = profiles_.find(result.worker); known != profiles_.end())
-    abilities_.note_result(result, task, rules_.roles, known->second, out);
+  const auto known = profiles_.find(result.worker);
+  if (known != profiles_.end() && abilities_.note_result(result, task, rules_.roles, known->second, out))
+    fleet_.reset();
 }
 
 void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out) {

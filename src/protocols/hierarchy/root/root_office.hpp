@@ -26,6 +26,7 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/forecast/fleet.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
 #include "protocols/hierarchy/root/detail/member_network.hpp"
@@ -140,7 +141,7 @@ class RootOffice {
   /// What a new design would gain and cost, if the gain is above the price by that share of the makespan.
   std::optional<Change> better_design(const View& view, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// The same for a job that joins open ones, if new roles would at least halve the time of the busiest role.
-  std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
+  std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin);
   /// The same for the open jobs after a disturbance, if the gain also exceeds the time of their longest task.
   std::optional<Change> better_division(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// Most that may report to one: as designed, by itself or by the root before it.
@@ -198,10 +199,11 @@ class RootOffice {
   JobPlan choose_plan(AgentId root, Epoch epoch, PlanUse use = PlanUse::trial) const;
 
   // root_office_scheduling.cpp
+  const Fleet& rated_fleet(const std::vector<OrgNode>& nodes);
+  PerformancePredicted schedule(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
+                                Team& team);
   JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
-                          const TaskProgress& progress);
-  PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                const TaskProgress& progress, std::map<AgentId, Duration> start_up, JobSchedule plan);
+                          const std::map<AgentId, Duration>& backlog);
 
   // root_office_data.cpp
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
@@ -218,8 +220,7 @@ class RootOffice {
                Outbox& out) const;
   OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
   std::string skill_in_order(const JobTask& task) const;
-  void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                   Outbox& out);
+  void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled, Outbox& out);
 
   /// The parts borrow these four, which therefore keep their addresses when the office moves.
   struct SharedState;
@@ -235,6 +236,10 @@ class RootOffice {
   std::unique_ptr<Timetable> timetable_;  ///< of the begun jobs
   std::unique_ptr<OwnerCheck> owner_check_;
   std::unique_ptr<Forecaster> forecaster_;
+  /// The organisation, with what has been seen of its holders. It is empty after a change of either.
+  std::optional<Fleet> fleet_;
+  /// The work of the jobs that have arrived since better_roles() last compared two designs.
+  double unreviewed_flops_ = 0;
   RoleCoverage coverage_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;

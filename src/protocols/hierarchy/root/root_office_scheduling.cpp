@@ -48,17 +48,15 @@ void check_schedule(const JobSchedule& schedule, const SchedulingProblem& proble
 
 /// Asks the scheduler, enters the job into the ledgers and the timetable, and returns the scheduler's answer.
 JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
-                                    const TaskProgress& progress) {
+                                    const std::map<AgentId, Duration>& backlog) {
   const HierarchyJob& job = *offer.job;
   SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
   problem.job = job.job;
   problem.now = true_time(view);
   problem.deadline = job.deadline;
   problem.open_jobs = jobs_.begun();
-  if (jobs_.begun() > 0) {
-    const auto busy = forecaster_->backlog_before(job, nodes, progress);
-    for (SchedulingWorker& worker : problem.workers) worker.backlog = busy.at(worker.agent);
-  }
+  if (!backlog.empty())
+    for (SchedulingWorker& worker : problem.workers) worker.backlog = backlog.at(worker.agent);
 
   JobSchedule plan;
   if (!problem.workers.empty()) plan = scheduler_ ? scheduler_->plan(problem) : tentative_heft(problem, kPlannedMost);
@@ -90,11 +88,22 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   return plan;
 }
 
-/// Adopts the static schedule unless it is optional and slower, and returns the prediction.
-PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                          const TaskProgress& progress, std::map<AgentId, Duration> start_up,
-                                          JobSchedule plan) {
-  const Forecaster::Start start{epoch, ledger, nodes, progress, in_teams(), std::move(start_up)};
+const Fleet& RootOffice::rated_fleet(const std::vector<OrgNode>& nodes) {
+  if (fleet_) return *fleet_;
+  std::vector<OrgNode> rated = nodes;
+  rate(rated);
+  return fleet_.emplace(std::move(rated));
+}
+
+/// Opens the job's ledger, adopts its static schedule unless that is optional and slower, and returns the prediction.
+PerformancePredicted RootOffice::schedule(const View& view, Epoch epoch, const Offer& offer,
+                                          const std::vector<OrgNode>& nodes, Team& team) {
+  const bool may_shortlist = !scheduler_ || !scheduler_->needs_all_workers();
+  const Forecaster::Sight sight = forecaster_->look_at(*offer.job, rated_fleet(nodes), team, view.now, may_shortlist);
+  JobSchedule plan = open_ledger(view, offer, sight.nodes(), sight.backlog);
+
+  const TaskLedger& ledger = *jobs_.ledger(offer.job->job);
+  const Forecaster::Start start{epoch, ledger, sight, in_teams()};
   Forecaster::Draft draft = forecaster_->judge_schedule(start, plan);
   if (!draft.workers.empty()) timetable_->fix(ledger.job().job, std::move(plan), draft.queue.follows);
   return forecaster_->complete(start, std::move(draft));

@@ -19,6 +19,7 @@ class AdaptiveScheduler final : public Scheduler {
   AdaptiveScheduler(const Options& options, const Deployment&) : plan_up_to_(options.plan_up_to) {}
 
   JobSchedule plan(const SchedulingProblem& problem) override { return tentative_heft(problem, plan_up_to_); }
+  bool needs_all_workers() const override { return false; }
 
  private:
   const std::uint64_t plan_up_to_;

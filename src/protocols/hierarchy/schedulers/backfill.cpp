@@ -6,7 +6,10 @@
 namespace conclave {
 namespace {
 
-class BackfillScheduler final : public Scheduler {};
+class BackfillScheduler final : public Scheduler {
+ public:
+  bool needs_all_workers() const override { return false; }
+};
 
 const bool registered = SchedulerCatalog::add<BackfillScheduler>(
     {.name = "backfill",

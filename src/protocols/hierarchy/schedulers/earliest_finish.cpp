@@ -5,7 +5,10 @@
 namespace conclave {
 namespace {
 
-class EarliestFinishScheduler final : public Scheduler {};
+class EarliestFinishScheduler final : public Scheduler {
+ public:
+  bool needs_all_workers() const override { return false; }
+};
 
 const bool registered = SchedulerCatalog::add<EarliestFinishScheduler>(
     {.name = "earliest_finish",

@@ -9,6 +9,7 @@ namespace {
 
 class LeastLoadedScheduler final : public Scheduler {
  public:
+  bool needs_all_workers() const override { return false; }
   bool chooses() const override { return true; }
 
   std::size_t choose(const ReadyTask&, const std::vector<WorkerCandidate>& candidates) override {

@@ -10,6 +10,8 @@ namespace {
 
 class ShortestJobScheduler final : public Scheduler {
  public:
+  bool needs_all_workers() const override { return false; }
+
   /// The high bits of a priority fall with the job's work, and the low bits rise with the task's upward rank.
   JobSchedule plan(const SchedulingProblem& problem) override {
     constexpr unsigned kRankBits = 20;

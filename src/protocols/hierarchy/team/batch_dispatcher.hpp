@@ -50,8 +50,10 @@ class BatchDispatcher {
   void on_pool_timer(const WorkerPool::Step& step, TimerKey key);
   /// The manager's host has restarted, so the timers of the pool are set again.
   void restart(const WorkerPool::Step& step) const;
-  /// Returns the time until each worker can be ready. It is empty without `elastic`.
-  std::map<AgentId, Duration> start_up_waits(Time now) const;
+  /// Returns the time until each worker among the nodes can be ready. It is empty without `elastic`.
+  std::map<AgentId, Duration> start_up_waits(Time now, const std::vector<OrgNode>& nodes) const;
+  /// Returns the first `count` workers with a free core that are ready, and as many that are on.
+  std::set<AgentId> first_workers_on(std::size_t count) const;
 
  private:
   /// The reservation of the first task that waits.

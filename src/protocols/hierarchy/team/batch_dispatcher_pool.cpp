@@ -10,6 +10,7 @@
 // Being off excuses a worker from no check.
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <vector>
@@ -34,16 +35,25 @@ void BatchDispatcher::restart(const WorkerPool::Step& step) const {
   if (pool_) pool_->restart(step);
 }
 
-std::map<AgentId, Duration> BatchDispatcher::start_up_waits(Time now) const {
+std::map<AgentId, Duration> BatchDispatcher::start_up_waits(Time now, const std::vector<OrgNode>& nodes) const {
   std::map<AgentId, Duration> waits;
   if (!pool_) return waits;
 
-  std::uint32_t rank = 0;
-  for (const auto& [worker, subordinate] : subordinates_.all()) {
-    const bool is_kept = rank++ < pool_->least() && !has_taken_over_pool_;
-    waits[worker] = is_kept ? Duration() : pool_->wait_for(worker, now);
+  for (const OrgNode& node : nodes) {
+    if (!subordinates_.has(node.holder)) continue;
+    const bool is_kept = is_permanent(node.holder) && !has_taken_over_pool_;
+    waits[node.holder] = is_kept ? Duration() : pool_->wait_for(node.holder, now);
   }
   return waits;
+}
+
+std::set<AgentId> BatchDispatcher::first_workers_on(std::size_t count) const {
+  std::set<AgentId> first;
+  if (!pool_) return first;
+
+  for (const std::set<AgentId>* workers : {&batch_index_.open(), &batch_index_.on_with_room()})
+    std::copy_n(workers->begin(), std::min(count, workers->size()), std::inserter(first, first.end()));
+  return first;
 }
 
 /// Returns true for the first `least` workers.

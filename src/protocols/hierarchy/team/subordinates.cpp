@@ -89,6 +89,7 @@ AgentMap<Subordinate> Subordinates::reset(const std::vector<OrgNode>& nodes) {
   changed_.clear();
   cores_ = 0;
   assignments_of_job_.clear();
+  assigned_work_ = {};
 
   // The map is filled in ascending order, in which no insertion moves an entry.
   std::set<AgentId> direct;
@@ -181,6 +182,9 @@ void Subordinates::note_window_change() {
 }
 
 void Subordinates::count(const TaskAssignment& assignment, int change) {
+  const JobTask& task = assignment.order->task;
+  assigned_work_.count({{details_of(task).priority, task.kind}, task.flops, task.bytes}, change);
+
   const auto open = assignments_of_job_.try_emplace(assignment.order->name.job).first;
   open->second += change;
   CONCLAVE_ASSERT(open->second >= 0);

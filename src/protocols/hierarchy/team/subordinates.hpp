@@ -20,6 +20,7 @@
 
 #include "core/containers/agent_map.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
+#include "protocols/hierarchy/team/detail/work_sums.hpp"
 #include "protocols/hierarchy/team/subordinate.hpp"
 #include "protocols/hierarchy/team/team_rules.hpp"
 #include "protocols/hierarchy/team/worker_estimates.hpp"
@@ -97,6 +98,7 @@ class Subordinates {
   void assign(AgentId agent, TaskAssignment assignment);
   /// Ends an open assignment, and returns it.
   TaskAssignment unassign(AgentId agent, TaskName name, Ending ending);
+  const WorkSums& assigned_work() const { return assigned_work_; }
   bool has_assignment_of(std::uint64_t job) const { return assignments_of_job_.contains(job); }
   /// Returns an open assignment for the changes that BranchAssignments allows in place. No cache depends on those.
   TaskAssignment& assignment(AgentId agent, TaskName name) { return all_.at(agent).record.given.at(name); }
@@ -170,6 +172,7 @@ class Subordinates {
   std::size_t cores_ = 0;
   /// The number of open assignments of each job that has any.
   std::map<std::uint64_t, std::int64_t> assignments_of_job_;
+  WorkSums assigned_work_;
   /// True once watch_silence() has been called, which happens only if tasks have a timeout.
   bool checks_silence_ = false;
   std::set<AgentId> changed_;

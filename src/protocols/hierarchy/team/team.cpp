@@ -41,6 +41,13 @@ void Team::disband() {
   parts_ = std::make_unique<Parts>(rules(), tasks().sender().emptied());
 }
 
+std::set<AgentId> Team::likely_workers(Time now, const HierarchyJob& job) {
+  std::set<AgentId> workers = parts_->estimates.soonest_workers(now, job);
+  if (const BatchDispatcher* batch = batch_dispatcher())
+    workers.merge(batch->first_workers_on(job.tasks.size() + job.later.size()));
+  return workers;
+}
+
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   // The pool also stops the last worker that has left.
   BatchDispatcher* batch = batch_dispatcher();

@@ -58,6 +58,8 @@ class Team {
   void restart(const View& view, Outbox& out);
   /// Drops all subordinates and tasks. Transfers may still be under way, so later ones continue their numbers.
   void disband();
+  /// Returns workers among which the job's tasks would be placed now: at most three for each task.
+  std::set<AgentId> likely_workers(Time now, const HierarchyJob& job);
   /// Assigns the waiting tasks that can be assigned. Returns those that the manager must execute itself.
   std::vector<OrderPtr> dispatch(const View& view, Epoch epoch, Outbox& out);
 

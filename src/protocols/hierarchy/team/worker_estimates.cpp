@@ -94,6 +94,28 @@ void WorkerEstimates::cancel_provisional(Time now, const std::vector<Workforce::
   cancel_provisional_bookings(workforce_, now, bookings);
 }
 
+std::set<AgentId> WorkerEstimates::soonest_workers(Time now, const HierarchyJob& job) {
+  std::set<AgentId> workers;
+  std::vector<Workforce::Choice> bookings;
+  for (const auto* tasks : {&job.tasks, &job.later})
+    for (const JobTask& task : *tasks) {
+      const auto soonest = [&](bool by_role) {
+        return workforce_.soonest({task.flops, task.kind, by_role, task.details ? &*task.details : nullptr}, {}, now,
+                                  [now](std::uint32_t) { return now; });
+      };
+      Workforce::Choice choice = soonest(task.kind != kNoSkill);
+      if (choice.worker == kNobody) choice = soonest(false);
+      if (choice.worker == kNobody) continue;
+
+      choice.done = std::min(choice.done, Time(kPlanningHorizon));
+      workers.insert(choice.worker);
+      book_provisionally(bookings.emplace_back(choice));
+    }
+
+  cancel_provisional(now, bookings);
+  return workers;
+}
+
 void WorkerEstimates::learn(Time now, AgentId worker, const HierarchyDelegate& order, Duration taken,
                             bool is_measured) {
   // The time of a sold task is that of a contractor, from whom every other seller can buy too.

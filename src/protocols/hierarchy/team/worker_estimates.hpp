@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "protocols/hierarchy/messages.hpp"
@@ -76,6 +77,8 @@ class WorkerEstimates {
   /// cancel_provisional().
   void book_provisionally(const Workforce::Choice& choice);
   void cancel_provisional(Time now, const std::vector<Workforce::Choice>& bookings);
+  /// Returns the workers that would end the job's tasks first if all were ready now. It leaves no booking behind.
+  std::set<AgentId> soonest_workers(Time now, const HierarchyJob& job);
   /// Returns true if the chosen worker should be free by now but is not. Its estimate has then changed, and the caller
   /// must choose again.
   bool postpone_if_late(Time now, const Workforce::Choice& choice) {

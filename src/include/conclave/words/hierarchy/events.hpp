@@ -245,6 +245,8 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   std::uint64_t load_max = 0;
   /// The scheduler chooses workers by a rule of its own, while the makespan assumes the earliest finish. Not encoded.
   bool other_choices = false;
+  /// The forecast knows the other jobs only by the sums of their work. Not encoded.
+  bool sums_load = false;
   /// The makespan assumes that any worker does the tasks of a vacant role, although `fallback` differs. Not encoded.
   bool ignores_fallback = false;
   /// Heartbeats take a larger share of a member's time than the makespan allows for. Not encoded.

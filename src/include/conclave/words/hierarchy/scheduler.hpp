@@ -146,6 +146,10 @@ class Scheduler {
   /// A list of the wrong length, an agent that is no worker, or an impossible start ends the run with a UserError.
   virtual JobSchedule plan(const SchedulingProblem&) { return {}; }
 
+  /// False if plan() needs only the workers that would end the job's tasks first. While other jobs are open, a large
+  /// organisation then lists only those, so that a job's cost does not grow with the group.
+  virtual bool needs_all_workers() const { return true; }
+
   /// True if managers should call choose(). Otherwise they pick the earliest finish time from an index, without listing
   /// the candidates. Must not change during a run.
   virtual bool chooses() const { return false; }

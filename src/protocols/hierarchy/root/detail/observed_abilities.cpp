@@ -15,9 +15,9 @@ bool ObservedAbilities::Evidence::disproves_ability() const {
   return (tasks >= kTasksMin || is_certain) && needed_flops * 2 >= explained_flops * 3;
 }
 
-void ObservedAbilities::note_result(const HierarchyResult& result, const JobTask& task,
+bool ObservedAbilities::note_result(const HierarchyResult& result, const JobTask& task,
                                     const std::vector<RoleSection>& roles, Profile& profile, Outbox& out) {
-  if (task.kind >= roles.size() || !details_of(task).follows_speed()) return;
+  if (task.kind >= roles.size() || !details_of(task).follows_speed()) return false;
   const RoleSection& role = roles[task.kind];
   const WorkerAndKind key(result.worker, task.kind);
   std::uint32_t& ability = profile.abilities[task.kind + 1];
@@ -29,7 +29,7 @@ void ObservedAbilities::note_result(const HierarchyResult& result, const JobTask
   evidence.explained_flops += most * role.needs / static_cast<double>(std::clamp(ability, 1U, role.needs));
   evidence.needed_flops += static_cast<double>(result.flops);
   evidence.tasks++;
-  if (!evidence.disproves_ability()) return;
+  if (!evidence.disproves_ability()) return false;
 
   CONCLAVE_ASSERT(evidence.explained_flops <= evidence.needed_flops);
   const double share = evidence.explained_flops / evidence.needed_flops;
@@ -38,6 +38,7 @@ void ObservedAbilities::note_result(const HierarchyResult& result, const JobTask
   if (ability >= role.least && seen < role.least) unfit_.push_back(result.worker);
   ability = lowered_[key] = seen;
   evidence_.erase(key);
+  return true;
 }
 
 void ObservedAbilities::correct_claim(AgentId member, Profile& claimed) const {

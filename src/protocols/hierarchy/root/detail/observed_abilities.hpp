@@ -23,7 +23,8 @@ class ObservedAbilities {
   /// Adds a result to the evidence about its worker, who has `profile`. If the worker has needed far more work than its
   /// ability explains, this lowers the ability in `profile` and emits AbilityObserved. Tasks without a role, and those
   /// whose time does not depend on ability, are ignored.
-  void note_result(const HierarchyResult& result, const JobTask& task, const std::vector<RoleSection>& roles,
+  /// Returns true if it has lowered an ability.
+  bool note_result(const HierarchyResult& result, const JobTask& task, const std::vector<RoleSection>& roles,
                    Profile& profile, Outbox& out);
   /// Lowers the abilities that `member` claims to those that have been observed.
   void correct_claim(AgentId member, Profile& claimed) const;

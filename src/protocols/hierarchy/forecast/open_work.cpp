@@ -1,0 +1,51 @@
+#include "protocols/hierarchy/forecast/open_work.hpp"
+
+#include <algorithm>
+
+#include "core/assert.hpp"
+
+namespace conclave {
+
+void OpenWork::begin(std::uint64_t job, double chain_flops) {
+  CONCLAVE_ASSERT(!chain_of_job_.contains(job));
+  chain_of_job_[job] = chain_flops;
+  chains_.insert(chain_flops);
+}
+
+void OpenWork::add(TaskName name, const WorkSums::Task& task) {
+  CONCLAVE_ASSERT(chain_of_job_.contains(name.job) && !tasks_.contains(name));
+  tasks_.emplace(name, task);
+  sums_.count(task, 1);
+}
+
+void OpenWork::remove(TaskName name) {
+  if (const auto task = tasks_.extract(name); !task.empty()) sums_.count(task.mapped(), -1);
+}
+
+void OpenWork::end(std::uint64_t job) {
+  if (const auto chain = chain_of_job_.extract(job); !chain.empty()) chains_.erase(chains_.find(chain.mapped()));
+  for (auto task = tasks_.lower_bound({job, 0}); task != tasks_.end() && task->first.job == job;)
+    remove((task++)->first);
+}
+
+TaskTotals OpenWork::unassigned(std::uint32_t priority, const WorkSums& assigned) const {
+  TaskTotals totals;
+  for (auto open = sums_.all().lower_bound({priority, 0}); open != sums_.all().end(); ++open) {
+    // Speculative copies can make the assigned work exceed the open work.
+    const WorkSums::Sum given = assigned.of(open->first);
+    if (given.tasks >= open->second.tasks) continue;
+
+    totals.flops[open->first.second] += std::max(0.0, open->second.flops - given.flops);
+    totals.bytes += std::max(0.0, open->second.bytes - given.bytes);
+    totals.tasks += static_cast<std::uint64_t>(open->second.tasks - given.tasks);
+  }
+  return totals;
+}
+
+double OpenWork::flops() const {
+  double total = 0;
+  for (const auto& [of_class, sum] : sums_.all()) total += sum.flops;
+  return total;
+}
+
+}  // namespace conclave
