@@ -22,7 +22,7 @@ std::unique_ptr<RunParts> make_run_parts(const Scenario& scenario, RunPurpose pu
     inspect(*tried.simulation, tried.placement);
     const LateStarts subscribed(*tried.simulation, {});
     const std::unique_ptr<Executor> executor = tried.make_executor([until](Time now) { return now >= until; }, 1);
-    run_on_simgrid(*tried.engine, tried.hosts, *tried.simulation, *executor);
+    run_on_simgrid(*tried.engine, tried.hosts, tried.profiles.lowest_speeds, *tried.simulation, *executor);
   };
   auto leaders = purpose == RunPurpose::start ? name_link_leaders(scenario, trial) : nullptr;
 

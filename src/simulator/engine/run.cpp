@@ -81,7 +81,7 @@ RunResult execute(PreparedRun& prepared, const RunOptions& options) {
   std::unique_ptr<Executor> executor = parts.make_executor(poll_of(options, simulation), options.threads);
   UsageSampler usage(simulation, parts.hosts);
   executor = with_pauses(std::move(executor), simulation, options, &usage, aside ? &*aside : nullptr);
-  run_on_simgrid(*parts.engine, parts.hosts, simulation, *executor);
+  run_on_simgrid(*parts.engine, parts.hosts, parts.profiles.lowest_speeds, simulation, *executor);
   executor->conclude();
   simulation.meters.stream.settle(kNever);
   if (aside) aside->finish();

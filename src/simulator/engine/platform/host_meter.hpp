@@ -33,6 +33,8 @@ class HostMeter {
 
   /// A core counts as busy at whatever speed the host's profile leaves it. Requires that no later change is known.
   UsageHistory::Busy computing(std::uint32_t host, Time at) const;
+  /// The cores that the host's computations leave free. It is negative if they have to share them.
+  int free_cores(std::uint32_t host) const { return processors_[host].cores - processors_[host].computations; }
   bool meters_energy() const { return !metered_.empty(); }
   std::vector<UsageHistory::MeteredHost> take_energy() { return std::move(metered_); }
 

@@ -12,6 +12,7 @@
 #include "simulator/engine/platform/graph_platform.hpp"
 #include "simulator/engine/platform/platform.hpp"
 #include "simulator/engine/platform/simgrid_clock.hpp"
+#include "simulator/engine/platform/timed_computations.hpp"
 #include "simulator/engine/system/process_reuse.hpp"
 #include "simulator/engine/system/solver_watch.hpp"
 
@@ -42,8 +43,10 @@ struct RunIsOver {};
 /// The activities that SimGrid runs for us.
 class World {
  public:
-  World(const std::vector<sg::Host*>& hosts, Simulation& simulation, Executor& executor)
+  World(const std::vector<sg::Host*>& hosts, const LowestSpeeds& lowest_speeds, Simulation& simulation,
+        Executor& executor)
       : hosts_(hosts),
+        lowest_speeds_(lowest_speeds),
         executor_(executor),
         meter_(simulation.meters.host_meter),
         flow_meter_(simulation.meters.flow_meter),
@@ -73,6 +76,10 @@ class World {
   bool call_off() {
     tickets_.clear();
     flows_ = 0;
+    while (!timed_.empty()) {
+      const StartCompute rest = timed_.take(timed_.next(), simgrid_time());
+      executor_.finished(rest.ticket, kNever, false, rest.flops);
+    }
     for (const auto& [ticket, live] : std::exchange(live_, {})) {
       if (live.computes) executor_.finished(ticket, kNever, false, flops_left(live));
       live.activity->cancel();
@@ -82,7 +89,14 @@ class World {
   }
 
   bool computes() const {
-    return std::ranges::any_of(live_, [](const auto& entry) { return entry.second.computes; });
+    return !timed_.empty() || std::ranges::any_of(live_, [](const auto& entry) { return entry.second.computes; });
+  }
+
+  Time next_timed_end() const { return timed_.next_end(); }
+  /// SimGrid's clock is about to move to this time, which it may only approximate.
+  void expect_time(Time at) { expected_ = at; }
+  void finish_timed_computations() {
+    while (!timed_.empty() && timed_.next_end() <= expected_) stop_timed(timed_.next(), timed_.next_end());
   }
 
   void carry_out_requests() {
@@ -159,21 +173,45 @@ class World {
 
   /// A computation that ends at this very instant is complete.
   void stop(Ticket ticket) {
+    if (timed_.has(ticket)) return stop_timed(ticket, executor_.now());
     const std::uint64_t left = flops_left(live_.at(ticket));
     const bool completed = live_.at(ticket).computes && left == 0;
     forget(ticket, left).cancel();
     executor_.finished(ticket, executor_.now(), completed, left);
   }
 
+  void stop_timed(Ticket ticket, Time at) {
+    const StartCompute rest = timed_.take(ticket, at);
+    meter_.change_load(rest.host, -static_cast<int>(rest.threads), simgrid_time());
+    executor_.finished(ticket, at, rest.flops == 0, rest.flops);
+  }
+
+  /// SimGrid gets a computation only if it shares cores, if its host's speed can change, or if energy is measured.
   void start(const StartCompute& wanted) {
-    sg::Host* host = hosts_[wanted.host];
+    const sg::Host* host = hosts_[wanted.host];
     if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false, wanted.flops);
+
+    const auto threads = static_cast<int>(wanted.threads);
+    const bool is_steady = !meter_.meters_energy() && !lowest_speeds_.contains(host->get_name());
+    const bool has_cores = meter_.free_cores(wanted.host) >= threads;
+    meter_.change_load(wanted.host, threads, simgrid_time());
+    if (is_steady && has_cores) return timed_.begin(wanted, host->get_speed(), executor_.now());
+
+    hand_to_simgrid(wanted.host);
+    execute(wanted);
+  }
+
+  void hand_to_simgrid(std::uint32_t host) {
+    for (const Ticket ticket : timed_.on_host(host)) execute(timed_.take(ticket, executor_.now()));
+  }
+
+  void execute(const StartCompute& wanted) {
+    sg::Host* host = hosts_[wanted.host];
     const sg::ExecPtr exec = sg::Exec::init();
     const auto threads = static_cast<int>(wanted.threads);
     exec->set_flops_amount(static_cast<double>(wanted.flops) / threads)->set_host(host);  // for each thread
     if (threads > 1) exec->set_thread_count(threads);
     remember(wanted.ticket, {.activity = exec, .computes = true, .host = wanted.host, .threads = threads});
-    meter_.change_load(wanted.host, threads, simgrid_time());
     exec->start();
   }
 
@@ -217,6 +255,7 @@ class World {
   void flip(const SwitchHost& wanted) {
     sg::Host* host = hosts_[wanted.host];
     read_energy(*host);
+    if (!wanted.on) hand_to_simgrid(wanted.host);  // It fails them with the host.
     wanted.on ? host->turn_on() : host->turn_off();
   }
 
@@ -231,6 +270,7 @@ class World {
   }
 
   const std::vector<sg::Host*>& hosts_;
+  const LowestSpeeds& lowest_speeds_;
   Executor& executor_;
   HostMeter& meter_;
   FlowMeter& flow_meter_;
@@ -239,6 +279,8 @@ class World {
   FixedFlowWeights fixed_weights_;
   const ChangingLinks& changing_links_;
   Time corrected_at_{};
+  TimedComputations timed_;
+  Time expected_{};
   std::map<Ticket, Live> live_;
   std::size_t flows_ = 0;                          ///< The number of flows in `live_`.
   std::map<const sg::Activity*, Ticket> tickets_;  // only looked up
@@ -271,14 +313,17 @@ class MessageModel final : public simgrid::kernel::resource::Model {
   double advance(double delta) {
     world_.let_go_of_ended();
     const double clock = sg::Engine::get_clock();
-    const Time horizon = delta < 0 ? kNever : to_time(clock + delta);
+    const Time simgrid_event = delta < 0 ? kNever : to_time(clock + delta);
+    const Time horizon = std::min(simgrid_event, world_.next_timed_end());
     // Rounding to a double may step back by less than a nanosecond: time does not.
     const auto step_to = [clock](Time at) { return std::max(0.0, seconds(at) - clock); };
     executor_.run_until(horizon);
     if (executor_.interrupted() || (executor_.requests().empty() && horizon >= simulation_.ending.last_instant()))
       throw RunIsOver();
     claim_simgrid_clock();
-    return executor_.requests().empty() ? delta : step_to(executor_.now());
+    const Time next = executor_.requests().empty() ? horizon : executor_.now();
+    world_.expect_time(next);
+    return executor_.requests().empty() && next == simgrid_event ? delta : step_to(next);
   }
 
   Executor& executor_;
@@ -300,11 +345,11 @@ void on_completion(const std::function<void(const sg::Activity&)>& call) {
 
 }  // namespace
 
-void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Simulation& simulation,
-                    Executor& executor) {
+void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, const LowestSpeeds& lowest_speeds,
+                    Simulation& simulation, Executor& executor) {
   // SimGrid keeps callbacks for as long as the process lives: they find out by this pointer that the run is over.
   static World* current = nullptr;
-  World world(hosts, simulation, executor);
+  World world(hosts, lowest_speeds, simulation, executor);
   current = &world;
   const auto model = std::make_shared<MessageModel>(executor, world, simulation);
   engine.add_model(model);
@@ -317,6 +362,7 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
       current->correct_flows();
       current->links().tell();
       current->carry_out_requests();
+      current->finish_timed_computations();
     });
     sg::Host::on_speed_change_cb([](const sg::Host& host) {
       if (current) current->read_energy(host);

@@ -8,6 +8,7 @@
 
 #include <map>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "simulator/engine/executor.hpp"
@@ -20,9 +21,12 @@ class Host;
 
 namespace conclave {
 
+/// The lowest share of its full speed, by the name of each host whose speed changes.
+using LowestSpeeds = std::map<std::string, double>;
+
 /// Runs the simulation to its end on this SimGrid engine, which must not have run before. `hosts` is indexed as the
 /// route table is.
-void run_on_simgrid(simgrid::s4u::Engine& engine, const std::vector<simgrid::s4u::Host*>& hosts, Simulation& simulation,
-                    Executor& executor);
+void run_on_simgrid(simgrid::s4u::Engine& engine, const std::vector<simgrid::s4u::Host*>& hosts,
+                    const LowestSpeeds& lowest_speeds, Simulation& simulation, Executor& executor);
 
 }  // namespace conclave
