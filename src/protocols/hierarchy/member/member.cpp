@@ -45,6 +45,7 @@
 #include "core/timer_names.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
+#include "protocols/hierarchy/member/first_root.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"

@@ -303,20 +303,6 @@ void imply_defaults(MemberOptions& options, const std::function<bool(std::string
   if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
 }
 
-AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
-  const AgentRange group = deployment.group.agents;
-  if (options.structure == StructureKind::given) return group.first;
-  // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
-  const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
-  if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
-
-  const auto power = [&](AgentId elector) {
-    const AgentsEstimate host = deployment.estimate.of({elector, 1});
-    return static_cast<double>(host.speed.flops) * (options.all_cores ? host.host_cores : 1);
-  };
-  return std::ranges::min(electors_of(options, group), {}, power);
-}
-
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
   if (options.scheduler) return options.scheduler->chosen.make(deployment);
   Diagnostics none;

@@ -132,9 +132,6 @@ bool backfills(const MemberOptions& options);
 bool has_batch_queue(const MemberOptions& options);
 /// True if the root must not change the shape of the organisation, even for an overloaded manager.
 bool has_fixed_shape(const MemberOptions& options);
-/// The elector that starts as the root. A root computes nothing, so it is the first of those with the weakest host,
-/// unless the chart is given.
-AgentId first_root(const MemberOptions& options, const Deployment& deployment);
 /// The scheduler that is written, or the default for the structure.
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
 

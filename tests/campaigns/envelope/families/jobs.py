@@ -44,7 +44,9 @@ def draw_members(draft: Draft, count: int, skills: Sequence[str], options: Json)
 
 
 def first_root(members: Sequence[Member]) -> int:
-    """The rank of the weakest of the three electors."""
+    """The rank of the weakest of the three electors, if they have the same skills."""
+    if len({member.skills for member in members[:3]}) > 1:
+        return 0
     return min(range(min(3, len(members))), key=lambda rank: members[rank].speed * members[rank].cores)
 
 
