@@ -327,21 +327,42 @@ class Planner {
     return widened;
   }
 
+  /// What the agents without a place can contribute to the roles that have work.
+  struct Supply {
+    /// The number of roles that they can hold at once, if each holds only those for which it qualifies.
+    std::uint64_t slots = 0;
+    /// The number of agents that qualify for each role.
+    std::vector<std::uint64_t> qualified;
+  };
+
+  Supply supply_for(const std::vector<std::uint64_t>& work) const {
+    Supply supply{.qualified = std::vector<std::uint64_t>(work.size())};
+    for (const AgentId agent : unplaced()) {
+      const Profile& profile = profiles_.at(agent);
+      std::uint32_t roles = 0;
+      for (std::size_t kind = 0; kind < work.size(); kind++)
+        if (work[kind] > 0 && may_hold(profile, rules_.roles, kind)) roles++, supply.qualified[kind]++;
+      supply.slots += std::min(roles, profile.roles_max);
+    }
+    return supply;
+  }
+
   std::vector<Wanted> work_roles(const std::vector<JobTask>& tasks) const {
     std::vector<std::uint64_t> work(rules_.roles.size());
-    std::uint64_t total = 0, slots = 0, workers = 0;
+    std::uint64_t total = 0;
     for (const JobTask& task : tasks)
       if (task.kind < work.size()) work[task.kind] += task.flops / 1000 + 1, total += task.flops / 1000 + 1;
     if (total == 0) work.assign(work.size(), 1), total = work.size();  // tasks that take no skill need workers too
-    for (const auto& [agent, profile] : profiles_)
-      if (!placed_.contains(agent)) slots += std::min<std::uint64_t>(profile.roles_max, rules_.roles.size()), workers++;
+    const auto [slots, qualified] = supply_for(work);
     std::vector<Wanted> wanted;
     for (std::size_t kind = 0; kind < rules_.roles.size(); kind++) {
       const RoleSection& role = rules_.roles[kind];
       const double share = total == 0 ? 0 : static_cast<double>(work[kind]) / static_cast<double>(total);
       auto count =
           std::max<std::uint64_t>({1, role.fewest, static_cast<std::uint64_t>(share * static_cast<double>(slots))});
-      count = std::min({count, std::max<std::uint64_t>(1, workers), role.most > 0 ? std::uint64_t{role.most} : count});
+      const std::uint64_t wanted_least = std::min<std::uint64_t>(role.fewest, profiles_.size() - placed_.size());
+      count = std::min({count, std::max<std::uint64_t>({1, wanted_least, qualified[kind]}),
+                        role.most > 0 ? std::uint64_t{role.most} : count});
       if (work[kind] == 0) continue;
       wanted.push_back(work_role(kind, count));
       wanted.back().fewest = std::min<std::uint64_t>(count, std::max(role.fewest, specialists_ ? 1u : 0u));
@@ -349,7 +370,7 @@ class Planner {
       for (const JobTask& task : tasks)
         if (task.kind == kind) wanted.back().longest = std::max(wanted.back().longest, task.flops / 1000);
     }
-    share_rest(wanted, work, slots, workers);
+    share_rest(wanted, work, slots, qualified);
     std::stable_sort(wanted.begin(), wanted.end(),
                      [](const Wanted& a, const Wanted& b) { return a.criticality > b.criticality; });
     keep_apart(wanted);
@@ -358,7 +379,7 @@ class Planner {
 
   /// What is left of the slots by rounding goes, one by one, to the role whose holders have most to do.
   void share_rest(std::vector<Wanted>& wanted, const std::vector<std::uint64_t>& work, std::uint64_t slots,
-                  std::uint64_t workers) const {
+                  const std::vector<std::uint64_t>& qualified) const {
     std::uint64_t shared = 0;
     for (const Wanted& role : wanted) shared += role.count;
     for (; shared < slots; shared++) {
@@ -366,9 +387,9 @@ class Planner {
       double most = 0;
       for (Wanted& role : wanted) {
         const std::size_t kind = role.skill - 1;
-        const std::uint64_t limit = rules_.roles[kind].most > 0 ? rules_.roles[kind].most : workers;
+        const std::uint64_t limit = rules_.roles[kind].most > 0 ? rules_.roles[kind].most : qualified[kind];
         const double each = static_cast<double>(work[kind]) / static_cast<double>(role.count);
-        if (role.count < std::min(limit, workers) && each > most) busiest = &role, most = each;
+        if (role.count < std::min(limit, qualified[kind]) && each > most) busiest = &role, most = each;
       }
       if (!busiest) return;
       busiest->count++;
