@@ -28,7 +28,7 @@ PoolLedger::PoolLedger(const RunFacts& facts) : roster_(facts.roster) {
 }
 
 bool PoolLedger::reads_record(const RecordType& kind) {
-  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskStarted, TaskFinished, TaskStopped>(kind);
+  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskFinished, TaskStopped>(kind);
 }
 
 void PoolLedger::observe(const Event& event) {
@@ -44,8 +44,6 @@ void PoolLedger::observe(const Event& event) {
     begin_term(pool, ready->epoch.term, event.time);
   } else if (const auto* job = record.as<JobStarted>()) {
     job_beginnings_.try_emplace(job->job, event.time);
-  } else if (const auto* task = record.as<TaskStarted>()) {
-    if (task->manager == kNobody) workers_[event.agent].last_ready = event.time;
   } else if (record.as<TaskFinished>() || record.as<TaskStopped>()) {
     pool.last_activity = event.time;
   }

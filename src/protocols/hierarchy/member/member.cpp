@@ -26,6 +26,7 @@
 //   places.cpp              charters distribute the organisation down the tree
 //   failure_handling.cpp    heartbeats, failure detection, and the response to a lost subordinate
 //   lost_workers.cpp        the tasks that a lost or restarted worker was running, for `worker_loss_limit`
+//   pool_restarts.cpp       the start that a restarted worker needs under `elastic`
 //   probes.cpp              probes of a silent member before it is suspected
 //   retransmission.cpp      retransmission of lost messages
 //   trust.cpp               accusations, and testimony about a manager
@@ -127,6 +128,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   if (late && counts_lost_workers()) restarted_ = view.now;
   declare(out);
   if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
+  if (late) lose_readiness(view, out);
 
   if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
@@ -147,8 +149,10 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (counts_lost_workers()) {
     restart_without_own_tasks(view, out);
   } else {
+    if (options_.elastic) tasks_.abandon_own_tasks();
     tasks_.restart(view, out);
   }
+  lose_readiness(view, out);
   if (elector_) elector_->restart_election(view, out);
 }
 
@@ -195,6 +199,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   const bool known = dispatch_to(
       *message.body,
       [&](const HierarchyDelegate&) {
+        if (unready_since_) return report_lost_readiness(view, out);
         tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
       },
       [&](const HierarchyResult&) {
@@ -217,7 +222,8 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
 
-  if (const auto* notice = message.body->as<HierarchyRestart>()) return on_restart(view, from, *notice, out);
+  if (const auto* notice = message.body->as<HierarchyRestart>())
+    return options_.elastic ? on_pool_restart(view, from, *notice, out) : on_restart(view, from, *notice, out);
   if (const auto* profile = message.body->as<HierarchyProfile>(); profile && profile->restarted && rooted())
     on_restarted_member(view, from, *profile->restarted, out);
   if (elector_) elector_->on_message(view, message, out);

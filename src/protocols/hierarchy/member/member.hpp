@@ -124,6 +124,11 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   void on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out);
   void on_loss_by_restart(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
 
+  // pool_restarts.cpp
+  void lose_readiness(const View& view, Outbox& out);
+  void report_lost_readiness(const View& view, Outbox& out) const;
+  void on_pool_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out);
+
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);
   void probe(const View& view, AgentId agent, Outbox& out) override;
@@ -172,6 +177,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   AgentMap<LostTasks> lost_tasks_;
   /// See HierarchyProfile::restarted.
   std::optional<Time> restarted_;
+  /// Under `elastic`: the time of its latest restart, until a root has confirmed that it knows of it.
+  std::optional<Time> unready_since_;
 
   /// Null unless this member is an elector. A member that leads always has one.
   std::unique_ptr<Elector> elector_;

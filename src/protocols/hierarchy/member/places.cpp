@@ -170,6 +170,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, earlier_version(branch, before), out);
   neighbours_changed(view, out);
   tasks_.on_charters_sent(view, out);
+  report_lost_readiness(view, out);
 
   if (awaits_nobody()) return in_place(view, out);
   if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);

@@ -6,6 +6,7 @@
 //   loan      the peer has not returned a result
 //   locate    a task still lacks an input from another worker
 //   recall    heartbeats go on listing a task that is settled (root/elector_jobs.cpp)
+//   restart   the root has not confirmed that an elastic worker needs another start
 //   profile   the member has lost its place, or the root lacks the profile and asks for it in a roll call
 //
 // The time that messages wait at the member's own link is added to every deadline, and a congested member sends
@@ -33,6 +34,7 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   tasks_.rebalance(view, out);
   tasks_.retransmit_loans_and_results(view, loan_retry(), out);
   retransmit_charters(view, out);
+  report_lost_readiness(view, out);
   if (leadership_.leads()) elector_->ask_owners(view, out);
 
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;

@@ -119,6 +119,15 @@ void TaskFlow::on_pool_timer(const View& view, TimerKey key, Outbox& out) {
   assign_tasks(view, out);
 }
 
+void TaskFlow::note_pool_restart(const View& view, AgentId worker, Time restarted, Outbox& out) {
+  if (!team_.batch_dispatcher()->note_restart({view.now, place_.epoch(), out}, worker, restarted)) return;
+
+  // The incidents of the supervision count from 1, and this one ends at once.
+  constexpr std::uint64_t kRestartIncident = UINT64_MAX;
+  suspend(view, worker, kRestartIncident);
+  resume(view, kRestartIncident, out);
+}
+
 void TaskFlow::on_work(const View& view, const WorkFinished& work, Outbox& out) {
   switch (work.key.name) {
     case kOrderSent: return team_.tasks().on_transfer_end(view, work, place_.epoch(), out);
@@ -163,7 +172,8 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
 
 void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
-  if (is_root() && has_kind(refused_kinds_, order->task.kind)) return team_.tasks().enqueue(order);
+  if (is_root() && (options_.elastic || has_kind(refused_kinds_, order->task.kind)))
+    return team_.tasks().enqueue(order);
   if (!team_.rules().manager_fits(view.self, *order)) {
     if (is_root()) return team_.tasks().enqueue(order);
     return return_untried(view, {order}, out);

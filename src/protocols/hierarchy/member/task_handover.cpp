@@ -111,6 +111,9 @@ void TaskFlow::end_own_copy(const View& view, TaskName name, Outbox& out) {
 }
 
 void TaskFlow::on_charters_sent(const View& view, Outbox& out) {
+  // The root of a pool is not paid, so a worker that is elected leaves its tasks to others.
+  if (options_.elastic && is_root()) labour_.drop(view, labour_.held(), out);
+
   // A new root has no record of finished tasks, so send their results again.
   if (place_.new_term() && place_.manager() != kNobody)
     for (const ResultPtr& done : replay_.begin(labour_, view.now, options_.lease - 2 * options_.heartbeat))

@@ -478,7 +478,7 @@ void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger
     if (team.estimates().has_worker_for(anybody)) order = share(std::move(anybody));
   }
   const auto root_can = [&] {
-    return team.rules().manager_fits(view.self, *order) &&
+    return !team.rules().elastic && team.rules().manager_fits(view.self, *order) &&
            (team.subordinates().empty() || !has_kind(kinds_refused_by_root(profiles_.at(view.self), rules_), kind));
   };
   if (details.constrained() && !team.estimates().has_worker_for(*order) && !root_can())

@@ -53,6 +53,7 @@ bool BatchDispatcher::stands_for_class(const HierarchyDelegate& order) const {
 
 /// Returns true if no worker will ever get the task from the queue, and the manager can do it.
 bool BatchDispatcher::falls_to_manager(AgentId manager, const HierarchyDelegate& order) const {
+  if (pool_) return false;
   if (order.kind == OrderKind::by_manager) return true;
   return details_of(order.task).constrained() && !estimates_.has_worker_for(order) &&
          rules_.manager_fits(manager, order);

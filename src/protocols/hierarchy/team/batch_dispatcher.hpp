@@ -48,6 +48,8 @@ class BatchDispatcher {
   void forget_pool();
   /// Takes a timer of the pool. The caller must dispatch afterwards.
   void on_pool_timer(const WorkerPool::Step& step, TimerKey key);
+  /// Stops a subordinate that has restarted at this time. Returns false if that restart was known. Requires `elastic`.
+  bool note_restart(const WorkerPool::Step& step, AgentId worker, Time restarted);
   /// The manager's host has restarted, so the timers of the pool are set again.
   void restart(const WorkerPool::Step& step) const;
   /// Returns the time until each worker among the nodes can be ready. It is empty without `elastic`.

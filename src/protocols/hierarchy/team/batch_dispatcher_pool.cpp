@@ -6,8 +6,8 @@
 //
 // A start is never cancelled. If one of the first `least` workers fails, the next rank takes its part until it is back,
 // which needs a start. A new root takes the busy workers and the first `least` for ready, and the others for off. A
-// removed worker that returns with a task resumes it without a start, and is paid again from when it has rejoined.
-// Being off excuses a worker from no check.
+// removed worker that returns with a task has not restarted. It goes on without a start, and is paid again from when it
+// has rejoined. Being off excuses a worker from no check.
 
 #include <algorithm>
 #include <iterator>
@@ -29,6 +29,13 @@ void BatchDispatcher::on_pool_timer(const WorkerPool::Step& step, TimerKey key) 
   if (!pool_) return;
   pool_->on_timer(step, key);
   if (subordinates_.has(agent(key.id))) subordinates_.note_pool_change(agent(key.id));
+}
+
+bool BatchDispatcher::note_restart(const WorkerPool::Step& step, AgentId worker, Time restarted) {
+  if (!pool_->note_restart(step, worker, restarted)) return false;
+  subordinates_.set_off(worker, true);
+  subordinates_.note_pool_change(worker);
+  return true;
 }
 
 void BatchDispatcher::restart(const WorkerPool::Step& step) const {

@@ -263,6 +263,7 @@ struct HierarchyLoss : RecordOf<HierarchyLoss> {
 };
 
 /// Root to manager, with `worker_loss_limit`: your subordinate has registered again after it lost its state.
+/// Under `elastic`, a worker says this of itself to the root, which returns it as a confirmation.
 struct HierarchyRestart : RecordOf<HierarchyRestart> {
   static constexpr std::string_view kName = "hierarchy_restart";
   AgentId worker = kNobody;

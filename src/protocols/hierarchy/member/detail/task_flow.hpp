@@ -82,6 +82,8 @@ class TaskFlow {
   void assign_tasks(const View& view, Outbox& out);
   /// A worker of an elastic pool has started, or has been idle for too long.
   void on_pool_timer(const View& view, TimerKey key, Outbox& out);
+  /// Under `elastic`, a subordinate has restarted at this time. Unless that was known, it is off and loses its tasks.
+  void note_pool_restart(const View& view, AgentId worker, Time restarted, Outbox& out);
   /// Resumes after an outage, which has ended all computations and transfers.
   void restart(const View& view, Outbox& out);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/assert.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
@@ -45,6 +46,14 @@ void WorkerPool::stop(const Step& step, AgentId worker) {
   if (known.due && !known.has_expired) step.out.cancel_timer(timer_of(worker, known.state));
   known = {};
   announce(step, worker, kWorkerOff);
+}
+
+bool WorkerPool::note_restart(const Step& step, AgentId worker, Time restarted) {
+  const auto [known, is_first] = restarts_.try_emplace(worker, restarted);
+  if (!is_first && std::exchange(known->second, restarted) == restarted) return false;
+
+  if (is_on(worker)) stop(step, worker);
+  return true;
 }
 
 void WorkerPool::note_idle(const Step& step, AgentId worker, bool is_idle) {

@@ -2,7 +2,8 @@
 //
 //   off ──start()──► starting ──`start_up`──► ready ──idle for `keep_alive`, then stop()──► off
 //
-// A worker that is off keeps its place and its heartbeats. It only gets no tasks, and is not paid.
+// A restart turns a worker off in any state. A worker that is off keeps its place and its heartbeats. It only
+// gets no tasks, and is not paid.
 #pragma once
 
 #include <cstdint>
@@ -63,6 +64,8 @@ class WorkerPool {
   void start(const Step& step, AgentId worker);
   /// Requires a worker that is on.
   void stop(const Step& step, AgentId worker);
+  /// Stops a worker that has restarted at this time, if it is on. Returns false if that restart was known.
+  bool note_restart(const Step& step, AgentId worker, Time restarted);
   /// Says whether a ready worker is idle. Its `keep_alive` runs from the first call that says so.
   void note_idle(const Step& step, AgentId worker, bool is_idle);
   /// Takes the timers MemberTimer::kStartUp and kKeepAlive.
@@ -86,6 +89,8 @@ class WorkerPool {
 
   ElasticSection rules_;
   std::map<AgentId, Worker> workers_;
+  /// The latest restart of each agent that has reported one. It outlasts the removal of the worker.
+  std::map<AgentId, Time> restarts_;
 };
 
 }  // namespace conclave
