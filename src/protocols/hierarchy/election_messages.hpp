@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "core/codec.hpp"
 #include "core/record.hpp"
@@ -46,6 +47,18 @@ struct ElectionWon : RecordOf<ElectionWon> {
   static constexpr std::string_view kName = "election_won";
   Epoch epoch;
   static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
+};
+
+/// An elected root of a chart to the electors: I have stepped down, so that member 0 can call an election at once.
+struct HierarchyAbdication : RecordOf<HierarchyAbdication> {
+  static constexpr std::string_view kName = "hierarchy_abdication";
+  Epoch epoch;
+  /// The open jobs, which member 0 may have missed. The other electors get none.
+  std::vector<HierarchyJobPtr> jobs{};
+  static void fields(auto& self, auto& field) {
+    field("epoch", self.epoch);
+    field("jobs", self.jobs);
+  }
 };
 
 /// A member without a place to a root whose charter it has refused: a later term has begun, and its root is gone.

@@ -89,6 +89,10 @@ class Succession {
   /// The elector that this one follows has sent a heartbeat that is not a root's, or a call for a later term. Returns
   /// true once so many have come in a row that they cannot have been overtaken by its election.
   bool doubt_root() { return ++denials_ >= kDenialsMost; }
+  /// The root has stepped down, so a promise to it binds this elector no more. A grant to a candidate still does.
+  void release_from_root() {
+    if (promised_to_ == kNobody) promised_until_ = grant_ends_;
+  }
   /// The elector starts. It keeps the promise that the first root assumes, or one that it has lost with its state.
   void promise_at_start(Time now);
   /// False while a candidate for a later term may still rely on this elector's grant.

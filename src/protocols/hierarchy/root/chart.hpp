@@ -2,7 +2,7 @@
 // filled as in a designed structure (organisation.hpp).
 //
 // A failed worker's place stays empty, and a failed manager's goes to the best leader among its reports. The place of
-// an elected root is filled from below, and goes to member 0 when that returns. Any other member that returns gets its
+// an elected root is filled from below, until member 0 returns (elector_abdication.cpp). A member that returns gets its
 // own place again, and its deputy returns to work. The place of a demoted or dismissed manager stays with its deputy,
 // below which it can join as a worker.
 //

@@ -160,6 +160,8 @@ void Elector::on_elector_message(const View& view, const Message& message, Outbo
     reorganiser_.on_copy_request(view, from, out);
   } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
     if (from == leadership_.root() && closed->report) office_.note_closed(closed->report);
+  } else if (const auto* abdication = message.body->as<HierarchyAbdication>()) {
+    on_abdication(view, from, *abdication, out);
   } else if (const auto* won = message.body->as<ElectionWon>()) {
     if (from == leadership_.owner_of(won->epoch)) follow(view, from, won->epoch, out);
   } else if (const auto epoch = succession_.hear(view, message, leadership_.known(), leadership_.leads(), out)) {

@@ -117,7 +117,10 @@ class Elector {
     return reorganiser_.halve_span_if_worthwhile(view, lag, out);
   }
   /// Call at each heartbeat.
-  void review_roles(const View& view, Outbox& out) { reorganiser_.review_roles(view, out); }
+  void review_roles(const View& view, Outbox& out) {
+    reorganiser_.review_roles(view, out);
+    abdicate_if_due(view, out);
+  }
   /// Call once in each period of retransmission. Repeats the review of roles and the roll call.
   void on_retry_period(const View& view, Outbox& out);
 
@@ -134,6 +137,11 @@ class Elector {
   void on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out);
   void renew_lease(const View& view, Outbox& out);
   void on_lease_timer(const View& view, Outbox& out);
+
+  // elector_abdication.cpp
+  void abdicate_if_due(const View& view, Outbox& out);
+  void on_abdication(const View& view, AgentId from, const HierarchyAbdication& abdication, Outbox& out);
+  void await_first_member(Outbox& out);
 
   // elector_jobs.cpp
   void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
@@ -165,6 +173,9 @@ class Elector {
 
   Succession succession_;
   RootLease lease_;
+  /// The least time between its last abdication and the next one, and the end of that time.
+  Duration abdication_pause_{};
+  Time next_abdication_{};
   RootOffice office_;
   Reorganiser reorganiser_;
   ManagerAudit audit_;

@@ -110,6 +110,16 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   return jobs_.offer(owner, job);
 }
 
+std::vector<HierarchyJobPtr> RootOffice::open_offers() const {
+  std::map<std::uint64_t, HierarchyJobPtr> by_arrival;
+  for (const auto& [id, offer] : jobs_.open()) by_arrival[offer.arrival] = offer.job;
+
+  std::vector<HierarchyJobPtr> jobs;
+  jobs.reserve(by_arrival.size());
+  for (const auto& [arrival, job] : by_arrival) jobs.push_back(job);
+  return jobs;
+}
+
 void RootOffice::note_closed(const ReportPtr& report) {
   const std::uint64_t job = report->job;
   jobs_.close(report);

@@ -110,6 +110,8 @@ class RootOffice {
                       Outbox& out);
   bool has_jobs() const { return !jobs_.empty(); }
   std::size_t open_jobs() const { return jobs_.size(); }
+  /// The open jobs, in the order of their arrival.
+  std::vector<HierarchyJobPtr> open_offers() const;
   /// Between jobs it plans for the latest one.
   bool can_plan() const { return jobs_.has_had_offer(); }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
@@ -120,6 +122,7 @@ class RootOffice {
   std::vector<OrgNode> preview(AgentId root) const { return choose_plan(root, {}).nodes; }
   /// A given chart no longer makes this member a manager, because it was demoted or dismissed.
   void bar_from_managing(AgentId member) { rules_.barred.insert(member); }
+  bool is_barred(AgentId member) const { return rules_.barred.contains(member); }
   /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
   /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
   void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
