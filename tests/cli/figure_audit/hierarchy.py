@@ -104,9 +104,6 @@ def load(run, units, started):
     start, stop = min(unit.offered for unit in units.values()), max(unit.ended or run.last_event for unit in units.values())
     # The tasks of a job go on if its owner is down.
     stop = max([stop] + [each.t for each in run.events("task_settled") if run.ends_down(each.job >> 32)])
-    # The period covers all kinds of work, so an observed message that is lost prolongs it.
-    if run.running("witness") and any(each.get("link") == "loss" for each in run.scenario.get("faults", ())):
-        stop = run.end
     own = grouped(started, "by")
     roles = grouped(filter(is_worker, tenures(run)), "holder")
     workers, capacity = own.keys() | roles.keys(), 0

@@ -8,6 +8,7 @@
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/results/figure_values.hpp"
 #include "simulator/run/results/instance_outcomes.hpp"
+#include "simulator/run/results/usage/measurement_period.hpp"
 
 namespace conclave {
 
@@ -25,8 +26,9 @@ void write_outcomes(const NamedOutcomes& outcomes, std::span<const InstanceResul
                     JsonSink& sink) {
   sink.begin_object();
   for (const auto& [name, outcome] : outcomes) {
-    if (outcome->write_member(name, end, sink)) continue;
-    if (nlohmann::ordered_json value = totals_of(name, *outcome, instances, end); !value.is_null())
+    const RunEnd own_end = end_for(*outcome, end);
+    if (outcome->write_member(name, own_end, sink)) continue;
+    if (nlohmann::ordered_json value = totals_of(name, *outcome, instances, own_end); !value.is_null())
       sink.member(name, std::move(value));
   }
   sink.end();
@@ -67,10 +69,11 @@ std::vector<OutcomeResult> conclude_outcomes(const NamedOutcomes& outcomes, std:
   std::vector<OutcomeResult> results;
   for (const auto& [name, outcome] : outcomes) {
     const bool keeps_value = !file || has_value_within(run.expect, "outcome." + name);
+    const RunEnd own_end = end_for(*outcome, end);
     results.push_back(
-        {name, keeps_value ? totals_of(name, *outcome, instances, end) : nlohmann::ordered_json(),
-         InstanceOutcomes::is_summed(name, instances) ? SummaryFigures() : outcome->summary_figures(end)});
-    summarise_declared_figures(*outcome, end, results.back(), advisories);
+        {name, keeps_value ? totals_of(name, *outcome, instances, own_end) : nlohmann::ordered_json(),
+         InstanceOutcomes::is_summed(name, instances) ? SummaryFigures() : outcome->summary_figures(own_end)});
+    summarise_declared_figures(*outcome, own_end, results.back(), advisories);
   }
   return results;
 }

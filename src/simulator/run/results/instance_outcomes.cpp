@@ -133,9 +133,10 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
   std::vector<const Outcome*> outcomes;
   for (const auto& [name, outcome] : entry.outcomes) {
     outcomes.push_back(outcome.get());
-    if (nlohmann::ordered_json value = outcome->value(end); !value.is_null())
+    const RunEnd own_end = end_for(*outcome, end);
+    if (nlohmann::ordered_json value = outcome->value(own_end); !value.is_null())
       result.value["outcome"][name] = std::move(value);
-    result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
+    result.outcomes.push_back({name, {}, outcome->summary_figures(own_end)});
   }
 
   WorkAssessment work =

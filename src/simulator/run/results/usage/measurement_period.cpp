@@ -31,6 +31,11 @@ TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end
   return period.from < period.until ? period : whole;
 }
 
+RunEnd end_for(const Outcome& outcome, RunEnd end) {
+  end.measured = period_of_work(outcome.work_accounts(), end.at, end.measured);
+  return end;
+}
+
 /// If traffic goes on after the work, the use since the last sample before the period's end is interpolated. Given the
 /// spacing of the samples (engine/network/usage.cpp), that concerns about the last 17% of the period at most.
 void apply_measurement_period(std::span<const WorkAccount* const> accounts, RunResult& result) {
