@@ -121,6 +121,23 @@ class ElasticWorkers(AllocationTest):
         self.assertEqual(2, pool["starts"])
         self.assertAlmostEqual(4.3 + 15, pool["worker_ns"] / 1e9, delta=0.15)
 
+    def test_every_restart_costs_a_start(self):
+        """A start takes 30 s, and a task 100 s. The second restart interrupts the start."""
+        for at, state, lasts, seconds in ((40, "lost", 0.1, 170.1), (40, "kept", 0.1, 170.1), (40, "kept", 5, 175),
+                                          (10, "kept", 0.1, 140.1), (10, "lost", 0.1, 140.1)):
+            with self.subTest(at=at, state=state, lasts=lasts):
+                fault = {"behaviour": "crash_recover", "agents": "member[4]", "at": f"{at}s", "lasts": f"{lasts}s", "state": state}
+                report = self.run_document(short_hierarchy(5, elastic(0, 30, 60), {"tasks": 4, "work": "100Gf"}, {"requests": 1},
+                                                           faults=[fault]))
+                self.assertAlmostEqual(seconds, latency_s(report), delta=0.5)
+                self.assertEqual(5, report["outcome"]["hierarchy"]["elastic"]["starts"])
+
+    def test_the_root_waits_for_its_only_worker(self):
+        fault = {"behaviour": "crash_recover", "agents": "member[1]", "at": "4s", "lasts": "20s"}
+        document = short_hierarchy(2, {**elastic(0, 30, 60), "electors": 1}, {"tasks": 1, "work": "10Gf"}, {"requests": 1},
+                                   faults=[fault])
+        self.assertAlmostEqual(24 + 30 + 10, latency_s(self.run_document(document)), delta=1)
+
     def test_a_new_root_takes_busy_workers_for_ready(self):
         """Member 2 is elected, and ends its task as the root. Member 1 is still warm at 9 s, and member 3 needs a start."""
         faults = [{"behaviour": "crash", "agents": "member[0]", "at": "5s"}]

@@ -29,11 +29,6 @@ def crash(member, lasts=None, at="1500ms", **more):
     return {**kind, "agents": f"member[{member}]", "at": at, **more}
 
 
-def swapped(teams, one, other):
-    names = {one: other, other: one}
-    return {names.get(manager, manager): sorted(names.get(each, each) for each in reports) for manager, reports in teams.items()}
-
-
 class GivenChart(AllocationTest):
     def outcome(self, document, teams, seconds=None):
         outcome = self.run_document(document)["outcome"]["hierarchy"]
@@ -72,8 +67,13 @@ class GivenChart(AllocationTest):
     def test_an_elected_worker_takes_the_top(self):
         self.outcome(charted(TWO_TEAMS, 24, faults=[crash(0)]), {2: [1, 3, 4], 3: [6, 8], 4: [5, 7]}, 5)
 
-    def test_the_former_root_takes_the_place_of_the_present_one(self):
-        self.outcome(charted(TWO_TEAMS, 48, faults=[crash(0, "2s")]), swapped(TWO_TEAMS, 0, 2))
+    def test_the_former_root_gets_its_place_back(self):
+        for election in "lease", "bully", "ring":
+            for state in "kept", "lost":
+                with self.subTest(election=election, state=state):
+                    document = charted(TWO_TEAMS, 48, {"election": election}, faults=[crash(0, "2s", state=state)],
+                                       checks=["tree", "completion", {"role_holder": {"exclusive": True}}])
+                    self.outcome(document, TWO_TEAMS)
 
     def test_a_dismissed_manager_returns_as_a_worker(self):
         options = {**LEADERS, "enforce_deadlines": True, "probation": "1s"}
@@ -102,9 +102,7 @@ class GivenChart(AllocationTest):
 
             with self.subTest(seed=seed):
                 self.outcome(charted(teams, 10), teams)
-                outcome = self.run_document(charted(teams, 80, faults=faults))["outcome"]["hierarchy"]
-                root = next(int(each["agent"][7:-1]) for each in outcome["assignments"] if each["role"] == "root")
-                self.assertEqual(as_chart(swapped(teams, 0, root)), outcome["structure"]["teams"])
+                self.outcome(charted(teams, 80, faults=faults), teams)
 
     def test_a_designed_structure_can_be_given_as_a_chart(self):
         document = short_hierarchy(13, {"span": 3}, {"tasks": 18, "work": "1Gf"}, {"requests": 1})

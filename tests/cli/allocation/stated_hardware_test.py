@@ -37,6 +37,19 @@ class StatedHardware(AllocationTest):
                 document["agents"][0]["host_speed"] = speeds
                 self.assertEqual(f"member[{first}]", root(self.assert_takes(2.2, document)))
 
+    def test_member_0_starts_if_the_electors_differ_in_more_than_speed(self):
+        table = {"workers": ["member[1]", "member[2]"], "graph": [{"times": ["1s", "2s"]}]}
+        for name, job, options, sections in (
+                ("abilities", None, {"profiles": [{"first": 1, "abilities": [10, 90]}]}, {}),
+                ("memory", None, {"profiles": [{"first": 1, "memory": "8GB"}]}, {}),
+                ("workers", table, None, {}),
+                ("handling", None, None, {"processors": "shared"}),
+                ("links", None, None, {"faults": [{"link": "bandwidth", "agents": "member[1]", "rate": "10Mbps"}]})):
+            with self.subTest(name):
+                document = {**one_job(3, job or {"tasks": 2}, options), **sections}
+                document["agents"][0].update(host_speed=["1010Mf", "1Gf", "1Gf"], handling="10us")
+                self.assertEqual("member[0]", root(self.run_document(document)))
+
     def test_a_first_root_of_a_higher_rank_is_replaced(self):
         for election in "lease", "bully", "ring":
             for at in "0s", "52ms", "1s":

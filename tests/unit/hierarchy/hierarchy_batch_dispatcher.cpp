@@ -42,8 +42,8 @@ TEST_CASE("batch dispatcher: a pool starts a worker for a waiting task, and stop
   };
   manager.enqueue_first(2);
   CHECK(manager.dispatch() == LoneManager::Receivers{{0, 1}});
-  CHECK(batch.start_up_waits(Time(500ms)).at(agent(2)) == 1500ms);
-  CHECK(batch.start_up_waits(Time(500ms)).at(agent(3)) == 2s);
+  CHECK(batch.start_up_waits(Time(500ms), LoneManager::flat(3)).at(agent(2)) == 1500ms);
+  CHECK(batch.start_up_waits(Time(500ms), LoneManager::flat(3)).at(agent(3)) == 2s);
 
   fire(2s, MemberTimer::kStartUp);
   CHECK(manager.dispatch() == LoneManager::Receivers{{1, 2}});

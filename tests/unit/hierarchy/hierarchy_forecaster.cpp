@@ -29,7 +29,7 @@ struct ForecastTree {
   /// The root's prediction for one task on the distant worker.
   Duration expected(std::uint64_t flops, const PredictionQueue& queue = {}) const {
     const PlanningRules rules;
-    const JobTable jobs(1, false);
+    const JobTable jobs(false);
     const Timetable timetable(std::nullopt);
     Forecaster forecaster({rules, profiles, jobs, timetable}, facts);
     forecaster.set_network(network);

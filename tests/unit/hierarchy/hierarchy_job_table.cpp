@@ -17,7 +17,7 @@ HierarchyJobPtr job_of_two_stages(std::uint64_t job) {
 }  // namespace
 
 TEST_CASE("job table: a job waits, begins, and waits again without its failures when the root steps down") {
-  JobTable jobs(2, false);
+  JobTable jobs(false);
   CHECK(jobs.offer(agent(9), job_of_two_stages(1)));
   CHECK_FALSE(jobs.offer(agent(9), job_of_two_stages(1)));
   CHECK(jobs.mark_analysed(1));
@@ -36,23 +36,23 @@ TEST_CASE("job table: a job waits, begins, and waits again without its failures 
   CHECK_FALSE(jobs.mark_analysed(1));
 }
 
-TEST_CASE("job table: the capacity limits the open jobs and the reports") {
-  JobTable jobs(2, false);
+TEST_CASE("job table: it knows the oldest waiting job, and keeps all reports") {
+  JobTable jobs(false);
   for (const std::uint64_t job : {1U, 2U}) jobs.offer(agent(9), job_of_two_stages(job));
-  CHECK_FALSE(jobs.has_room());
   jobs.drop(1);
+  CHECK(jobs.first_waiting_arrival() == 1);
   jobs.begin(2, Time(), std::vector<Duration>(2));
   for (const std::uint64_t job : {5U, 2U, 2U, 3U}) jobs.close(share(HierarchyReport{.job = job}));
   CHECK(jobs.empty());
   CHECK(jobs.begun() == 0);
-  CHECK(jobs.report(5) == nullptr);
+  CHECK(jobs.report(5) != nullptr);
   CHECK(jobs.report(2) != nullptr);
   CHECK(jobs.first_or_latest().job == 2);
 }
 
 TEST_CASE("job table: a completed task needs its role only if its result stays at the worker") {
   for (const bool direct_data : {false, true}) {
-    JobTable jobs(2, direct_data);
+    JobTable jobs(direct_data);
     jobs.offer(agent(9), job_of_two_stages(1));
     jobs.begin(1, Time(), std::vector<Duration>(2)).settle(0, true, 0, {});
     CHECK(jobs.needed_kinds(2) == (direct_data ? 0b11 : 0b10));

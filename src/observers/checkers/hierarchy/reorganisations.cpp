@@ -1,8 +1,8 @@
 // Reorganisations: no thrashing. A change that nothing forces must be expected to gain more than its hand-over costs,
 // and comes no sooner than `calm` after the last such change. One member forces at most `most` changes
 // within `per`: a member that makes its root change again and again must be found out before that. The departure and
-// the return of a member count against that member, unless a Byzantine manager has reported it missing. All changes that
-// concern no single member count together.
+// the return of a member count against that member, unless a Byzantine manager has reported it missing. All changes
+// that concern no single member count together.
 
 #include <fmt/format.h>
 
@@ -31,7 +31,8 @@ class Reorganisations final : public Checker {
       static const auto table =
           Params<Options>()
               .add("calm", &Options::calm, "minimum time between two voluntary reorganisations")
-              .add("most", &Options::most, "maximum number of reorganisations that one member causes within `per`", {.least = 1})
+              .add("most", &Options::most, "maximum number of reorganisations that one member causes within `per`",
+                   {.least = 1})
               .add("per", &Options::per, "time window for `most`", {.least = std::chrono::nanoseconds(1)});
       return table;
     }

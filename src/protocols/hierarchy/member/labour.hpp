@@ -107,13 +107,13 @@ class Labour {
     std::uint64_t arrival = 0;  ///< Numbers the tasks as they arrive.
     /// The key of its current computation or of its conversation; 0 if it waits.
     std::uint64_t computation = 0;
-    std::uint64_t left = 0;         ///< work that has not been begun; above 0 for a waiting task if it is preempted
-    Time began{};                   ///< or resumed
-    Time truly_began{};             ///< for the trace
-    Duration ran{};                 ///< before it was last preempted
+    std::uint64_t left = 0;  ///< work that has not been begun; above 0 for a waiting task if it is preempted
+    Time began{};            ///< or resumed
+    Time truly_began{};      ///< for the trace
+    Duration ran{};          ///< before it was last preempted
     Duration truly_ran{};
-    bool failed = false;           ///< a computation of it has failed
-    RecordPtr started{};           ///< the TaskStarted of its execution
+    bool failed = false;  ///< a computation of it has failed
+    RecordPtr started{};  ///< the TaskStarted of its execution
 
     const TaskDetails& details() const { return details_of(order->task); }
   };

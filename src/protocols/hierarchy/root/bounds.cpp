@@ -83,9 +83,8 @@ double power_for_needs(std::uint32_t cores, std::uint64_t memory, const Profiles
   const auto [power, is_new] = known.by_needs.try_emplace({cores, *enough});
   if (!is_new) return power->second;
   Profiles able = profiles;
-  std::erase_if(able, [&](const auto& each) {
-    return each.second.machine.cores < cores || memory_of(each.second) < memory;
-  });
+  std::erase_if(able,
+                [&](const auto& each) { return each.second.machine.cores < cores || memory_of(each.second) < memory; });
   return power->second = power_of_all(able, {}, kNoSkill, facts).total;
 }
 
@@ -253,7 +252,8 @@ class UpperBound {
 
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
                         const Profiles& profiles, KnownPowers& known, const std::vector<RoleSection>& roles,
-                        const PredictionFacts& facts, const std::function<double(const std::vector<double>&)>& critical_path) {
+                        const PredictionFacts& facts,
+                        const std::function<double(const std::vector<double>&)>& critical_path) {
   std::map<std::uint32_t, ComputePower>& powers = known.by_kind;
   if (!powers.contains(kNoSkill)) powers[kNoSkill] = power_of_all(profiles, roles, kNoSkill, facts);
   std::map<std::uint32_t, double> work;  // for each kind; kNoSkill has the total

@@ -35,7 +35,8 @@ struct KnownPowers {
 /// and that data cost nothing. `critical_path` gets the seconds of each task. Requires at least one profile.
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
                         const Profiles& profiles, KnownPowers& known, const std::vector<RoleSection>& roles,
-                        const PredictionFacts& facts, const std::function<double(const std::vector<double>&)>& critical_path);
+                        const PredictionFacts& facts,
+                        const std::function<double(const std::vector<double>&)>& critical_path);
 
 /// Extends Graham's bound. It assumes that hosts are as fast as declared, that no other traffic uses the links, and
 /// that every estimate is at the top of its `uncertainty`. The bound is the sum of three parts:

@@ -132,8 +132,8 @@ struct OrgNode {
   std::uint64_t link = 0;              ///< bits a second of its link; 0 if unknown
   std::vector<std::uint32_t> paces{};  ///< at each kind of task, in thousandths of who is able; all able if empty
   // Not among the fields. The root takes both from the profile, and managers get `cores` from HierarchyCores.
-  std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
-  std::uint32_t machine = 0;  ///< see Machine::number
+  std::uint32_t cores = 1;                ///< tasks that it runs at once, each at `speed`
+  std::uint32_t machine = 0;              ///< see Machine::number
   std::optional<std::uint64_t> memory{};  ///< of a worker that has a limit, in bytes
   /// Of a worker that may switch roles: those that the root has assigned. `skills` then has all that it may take.
   std::optional<std::uint32_t> assigned{};

@@ -23,7 +23,9 @@ class ResourceIndex {
  public:
   /// Requires ascending workers. None of them has anything free yet.
   explicit ResourceIndex(std::vector<AgentId> workers = {})
-      : workers_(std::move(workers)), leaves_(std::bit_ceil(workers_.size())), most_free_(2 * leaves_),
+      : workers_(std::move(workers)),
+        leaves_(std::bit_ceil(workers_.size())),
+        most_free_(2 * leaves_),
         fastest_(2 * leaves_) {}
 
   /// Call this after any change of the worker's tasks. `free` is zero if it accepts no task. The worker
