@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/forecast/forecaster.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 
 namespace conclave {
 
