@@ -41,7 +41,7 @@ void add_plan(Params<MemberOptions>& table) {
            "ranks of their tasks. By default `arrival`, or `rank` if the scheduler gives priorities")
       .add("job_limit", &O::job_limit,
            "most jobs that may be open at the root, waiting or running; it refuses further ones. Unlimited by default",
-           {.least = 1, .most = 999})
+           {.least = 1})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores,
@@ -304,20 +304,6 @@ void imply_defaults(MemberOptions& options, const std::function<bool(std::string
   if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
   const bool keeps_shape = is_stated("structure") || is_stated("span") || has_fixed_shape(options);
   if (keeps_shape && !is_stated("overload")) options.overload = {};
-}
-
-AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
-  const AgentRange group = deployment.group.agents;
-  if (options.structure == StructureKind::given) return group.first;
-  // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
-  const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
-  if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
-
-  const auto power = [&](AgentId elector) {
-    const AgentsEstimate host = deployment.estimate.of({elector, 1});
-    return static_cast<double>(host.speed.flops) * (options.all_cores ? host.host_cores : 1);
-  };
-  return std::ranges::min(electors_of(options, group), {}, power);
 }
 
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {

@@ -6,10 +6,11 @@
 //
 // A start is never cancelled. If one of the first `least` workers fails, the next rank takes its part until it is back,
 // which needs a start. A new root takes the busy workers and the first `least` for ready, and the others for off. A
-// removed worker that returns with a task resumes it without a start, and is paid again from when it has rejoined.
-// Being off excuses a worker from no check.
+// removed worker that returns with a task has not restarted. It goes on without a start, and is paid again from when it
+// has rejoined. Being off excuses a worker from no check.
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <vector>
@@ -30,20 +31,36 @@ void BatchDispatcher::on_pool_timer(const WorkerPool::Step& step, TimerKey key) 
   if (subordinates_.has(agent(key.id))) subordinates_.note_pool_change(agent(key.id));
 }
 
+bool BatchDispatcher::note_restart(const WorkerPool::Step& step, AgentId worker, Time restarted) {
+  if (!pool_->note_restart(step, worker, restarted)) return false;
+  subordinates_.set_off(worker, true);
+  subordinates_.note_pool_change(worker);
+  return true;
+}
+
 void BatchDispatcher::restart(const WorkerPool::Step& step) const {
   if (pool_) pool_->restart(step);
 }
 
-std::map<AgentId, Duration> BatchDispatcher::start_up_waits(Time now) const {
+std::map<AgentId, Duration> BatchDispatcher::start_up_waits(Time now, const std::vector<OrgNode>& nodes) const {
   std::map<AgentId, Duration> waits;
   if (!pool_) return waits;
 
-  std::uint32_t rank = 0;
-  for (const auto& [worker, subordinate] : subordinates_.all()) {
-    const bool is_kept = rank++ < pool_->least() && !has_taken_over_pool_;
-    waits[worker] = is_kept ? Duration() : pool_->wait_for(worker, now);
+  for (const OrgNode& node : nodes) {
+    if (!subordinates_.has(node.holder)) continue;
+    const bool is_kept = is_permanent(node.holder) && !has_taken_over_pool_;
+    waits[node.holder] = is_kept ? Duration() : pool_->wait_for(node.holder, now);
   }
   return waits;
+}
+
+std::set<AgentId> BatchDispatcher::first_workers_on(std::size_t count) const {
+  std::set<AgentId> first;
+  if (!pool_) return first;
+
+  for (const std::set<AgentId>* workers : {&batch_index_.open(), &batch_index_.on_with_room()})
+    std::copy_n(workers->begin(), std::min(count, workers->size()), std::inserter(first, first.end()));
+  return first;
 }
 
 /// Returns true for the first `least` workers.
