@@ -89,15 +89,16 @@ std::vector<ResultKeys> work_timing_keys() {
 std::vector<ResultKeys> waits_keys() {
   const auto parts = [](std::string_view key) {
     return fmt::format(
-        "{}{{travel link fault_delay tcp handling stopped computation transfer disk execution timer later_work "
+        "{}{{travel link fault_delay tcp handling stopped computation transfer disk execution timer waiting "
         "earlier_work}}",
         key);
   };
   const std::string times = "mean_ns median_ns slowest_ns", circumstance = "position what$ agent$ text$ " + times;
   return {
       {"units without_path",
-       "completed units whose critical path is known, and all other counted units. `waits` covers the whole run, "
-       "including any warm-up, and instances have none of their own"},
+       "completed units whose critical path is known, and all other counted units. Like `performance`, `waits` "
+       "leaves out a warm-up. Instances have none of their own"},
+      {"from_ns", "the end of the warm-up, if there is one; units that were offered before it are left out"},
       {"walked", "units whose paths give the parts; if the paths are very long, it is a regular sample of `units`"},
       {parts("mean_ns"), "one part of the mean latency of `units`, zeros included; the parts add up to that mean"},
       {parts("median_ns"), "one part of the mean latency of the middle 10% of the units"},
@@ -105,13 +106,19 @@ std::vector<ResultKeys> waits_keys() {
       {fmt::format("timers[]{{name$ option$ length_ns {}}}", times),
        "the part `timer` for each timer, with its option if it has one, and its length"},
       {fmt::format("timers[]{{faults[]{{{}}}}}", circumstance),
-       "the faults that stood beside a timer; an estimate. `what` is as in `circumstances`"},
+       "the faults that had stopped the timer's messages, or an agent that the unit needed. `what` is as in "
+       "`circumstances`"},
+      {fmt::format("waiting[]{{waits_for$ ended_by$ {}}}", times),
+       "the part `waiting` for each stage, with the timer whose expiry ended it; either can be null"},
+      {fmt::format("waiting[]{{faults[]{{{}}}}}", circumstance), "the faults beside it, as for a timer"},
+      {fmt::format("earlier_work[]{{waits_for$ {}}}", times),
+       "the part `earlier_work` for each stage, which is null in a kind without stages"},
       {fmt::format("faults[]{{position name$ {}}}", times),
        "the part `fault_delay` for each position in the resolved `faults`; under TCP, the largest of several delays "
        "gets them all"},
       {fmt::format("circumstances[]{{part$ {}}}", circumstance),
        "the faults that stood beside any other part, such as a pause beside `stopped`. `what` is `down`, `paused`, "
-       "`slow_steps`, `slow_disk`, `misbehaved`, `lost` or `cut`"},
+       "`slow_steps`, `slow_disk`, `lost` or `cut`"},
   };
 }
 

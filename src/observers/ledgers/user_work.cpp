@@ -11,8 +11,9 @@ namespace conclave {
 
 namespace {
 
-// Python finds the two records by name, so they must be registered although no built-in code makes one.
+// Python finds the three records by name, so they must be registered although no built-in code makes one.
 const bool registered = add_phrases({{WorkUnitStarted().type->name, "starts unit {number} of {kind}"},
+                                     {WorkUnitReached().type->name, "lets unit {number} of {kind} wait for {stage}"},
                                      {WorkUnitEnded().type->name, "ends unit {number} of {kind}"}});
 
 }  // namespace

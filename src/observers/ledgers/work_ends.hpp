@@ -25,7 +25,7 @@ struct WorkEndRule {
   WorkEndMark (*mark)(const Event& event);  ///< It requires an emitted record of that kind.
 };
 
-/// The families add their rules before main(), in outcomes/work_end_rules.cpp.
+/// The families add their rules before main(), beside their other stages in outcomes/stages/.
 inline std::vector<WorkEndRule>& work_end_rules() {
   static std::vector<WorkEndRule> rules;
   return rules;

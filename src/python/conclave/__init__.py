@@ -15,7 +15,7 @@ from ._components._layer import Behaviour, Layer, behaviour, layer
 from ._components._movement import AgentMoved
 from ._components._observers import Checker, Outcome, checker, outcome
 from ._components._remote import RemoteCall, RemoteError, RemoteFailure, RemoteResult
-from ._components._work import WorkUnitEnded, WorkUnitStarted
+from ._components._work import WorkUnitEnded, WorkUnitReached, WorkUnitStarted
 from ._declarations._conversions import plain
 from ._declarations._options import option
 from ._declarations._records import Record, built_in, digest, event, kind_of, message, replace, signer
@@ -34,7 +34,8 @@ __all__ = [
     "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
-    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
+    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitReached", "WorkUnitStarted",
+    "Json", "plain",
     "AgentMoved", "Expectation",
     "History", "Operation", "invariant", "Counter",
     "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse", "assert_tests_pass",

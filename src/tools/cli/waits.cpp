@@ -61,7 +61,7 @@ std::string path_of_named_unit(RunPaths& paths, const std::vector<const KindPath
   std::string example;
   for (const KindPaths* kind : kinds) {
     const EndedUnit* slowest = nullptr;
-    for (const EndedUnit& unit : kind->units)
+    for (const EndedUnit& unit : name == kSlowestUnit ? kind->units : std::span<const EndedUnit>(kind->all_units))
       if ((!slowest || unit.latency() > slowest->latency()) && (name == kSlowestUnit || unit_name(paths, unit) == name))
         slowest = &unit;
     if (slowest) return path_table(paths, *kind, *slowest);

@@ -8,7 +8,7 @@ from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 MS = 10**6
 PARTS = ["travel", "link", "fault_delay", "tcp", "handling", "stopped", "computation", "transfer", "disk", "execution",
-         "timer", "later_work", "earlier_work"]
+         "timer", "waiting", "earlier_work"]
 LOAD = {"rate": "10/s", "duration": "2s", "start": "1s"}
 
 # The other tests have the remaining kinds.
@@ -98,6 +98,37 @@ class Service(conclave.Agent):
     @conclave.on(Report)
     def report(self, sender, report):
         pass
+'''
+
+KITCHEN = '''\
+import conclave
+
+
+@conclave.protocol("kitchen", uses_host=True, traits=conclave.Traits(serves="orders"))
+class Kitchen(conclave.Agent):
+    """Cooks each order for 100 ms, and serves the cooked ones every second."""
+
+    marks: bool = conclave.option(True, "whether it marks the stages")
+
+    def on_start(self):
+        self.cooked = []
+        self.set_timer("round", 1)
+
+    def reach(self, number, stage, executes=False):
+        if self.marks:
+            self.emit(conclave.WorkUnitReached(kind="orders", number=number, stage=stage, executes=executes))
+
+    async def on_request(self, number, payload_bytes):
+        self.emit(conclave.WorkUnitStarted(kind="orders", number=number, request=number))
+        self.reach(number, "the cook", executes=True)
+        await self.work(100_000_000)
+        self.reach(number, "the waiter")
+        self.cooked.append(number)
+
+    def on_timer(self, key):
+        while self.cooked:
+            self.emit(conclave.WorkUnitEnded(kind="orders", number=self.cooked.pop()))
+        self.set_timer("round", 1)
 '''
 
 READS = '''\
@@ -283,27 +314,32 @@ class Rules(WaitsTest):
         waits = self.waits({"python": ["calls.py"], "faults": list(faults), "stop_at": stop_at, "agents": [
             {"group": "client", "stack": ["caller"], "workload": load},
             {"group": "server", "count": 2, "stack": ["service"], "service": service}]})
-        return [timer["name"] for timer in waits["timers"]]
+        return self.timer_names(waits)
+
+    @staticmethod
+    def timer_names(waits):
+        """The timers that have time, and those that have ended `waiting`."""
+        return {timer["name"] for timer in waits["timers"]} | {each["ended_by"] for each in waits["waiting"]}
 
     def test_a_timer_that_also_repeats_without_work_gets_no_time(self):
-        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 20, "every": "450ms"}, opens="2500ms"))
+        self.assertEqual({"caller.retry"}, self.timers_of_calls({"requests": 20, "every": "450ms"}, opens="2500ms"))
 
     def test_a_timer_that_repeats_while_work_is_served_gets_no_time(self):
         """Some call is always open, and many retries leave in the same instant."""
         loss = {"link": "loss", "probability": "60%"}
-        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 100, "every": "50ms"}, [loss], "5s"))
+        self.assertEqual({"caller.retry"}, self.timers_of_calls({"requests": 100, "every": "50ms"}, [loss], "5s"))
 
-    def test_a_retry_that_was_cut_off_keeps_its_time(self):
+    def test_a_retry_that_was_cut_off_ends_its_own_wait(self):
         """Calls are open at each report."""
         cut = {"link": "partition", "between": ["client", "server"], "from": "500ms", "until": "3050ms"}
-        self.assertEqual(["caller.retry"], self.timers_of_calls({"requests": 7, "every": "130ms"}, [cut], "3500ms"))
+        self.assertEqual({"caller.retry"}, self.timers_of_calls({"requests": 7, "every": "130ms"}, [cut], "3500ms"))
 
     def test_a_client_that_is_cut_off_waits_for_no_heartbeat(self):
         cut = {"link": "partition", "between": ["client", "replica"], "from": "2s", "until": "5050ms"}
         raft = {"first_leader": 0, "heartbeat": "500ms", "election_timeout": "5s"}
         document = cluster("raft", cut, count=3, replica={"raft": raft}, load={"rate": "4/s", "duration": "10s"})
         document["agents"][1]["consensus_client"] = {"retry": "100ms"}
-        self.assertEqual(["consensus_client.retry"], [timer["name"] for timer in self.waits(document)["timers"]])
+        self.assertEqual({"consensus_client.retry"}, self.timer_names(self.waits(document)))
 
     def test_retries_wait_for_the_election_if_the_leader_is_cut_off(self):
         cut = {"link": "partition", "agents": "replica[0]", "from": "2s"}
@@ -344,6 +380,106 @@ class Rules(WaitsTest):
         waits = self.waits(document)
         self.assertLess(waits["walked"], waits["units"])
         self.assertIn(f"from a sample of {waits['walked']} of 800", self.summary(document))
+
+
+def sale(*faults, bidders=1, requests=1, every="10ms", work="2Gf", **auctioneer):
+    members = [{"cost": 10 * (i + 1)} for i in range(bidders)]
+    return {"faults": list(faults), "agents": [
+        {"group": "buyer", "stack": ["auctioneer"], "auctioneer": {"tasks": [{"operations": work}], **auctioneer},
+         "workload": {"requests": requests, "every": every, "start": "1s"}},
+        {"group": "bidder", "count": bidders, "stack": ["bidder"], "bidder": {"members": members}}]}
+
+
+def jobs(job, *faults, members=3, requests=1, **member):
+    return {"faults": list(faults), "agents": [
+        {"group": "member", "count": members, "stack": ["hierarchy_member"], "hierarchy_member": member},
+        {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": job},
+         "workload": {"requests": requests, "every": "1ms", "start": "1s"}}]}
+
+
+class Stages(WaitsTest):
+    def assert_parts(self, parts, **expected_ms):
+        for part, time in expected_ms.items():
+            self.assertAlmostEqual(time * MS, parts[part], delta=time * MS / 50, msg=part)
+
+    def test_a_task_in_a_queue_waits_behind_earlier_work(self):
+        self.assert_parts(self.waits(sale(requests=6, busy_wait="1h"))["mean_ns"], computation=2000, earlier_work=5000)
+
+    def test_jobs_that_queue_for_one_worker_compute_only_for_their_own_task(self):
+        waits = self.waits(jobs({"tasks": 1, "work": "1Gf"}, members=2, requests=10))
+        self.assert_parts(waits["slowest_ns"], computation=1000, earlier_work=9000)
+
+    def test_a_pause_in_a_computation_is_a_stop(self):
+        pause = {"behaviour": "pause", "agents": "bidder", "at": "2s", "lasts": "800ms"}
+        self.assert_parts(self.waits(sale(pause))["mean_ns"], computation=2000, stopped=800)
+
+    def test_a_job_computes_while_its_owner_restarts(self):
+        restart = {"behaviour": "crash_recover", "agents": "owner", "at": "5950ms", "lasts": "100ms"}
+        self.assert_parts(self.waits(jobs({"tasks": 1, "work": "5Gf"}, restart))["mean_ns"], computation=5000, timer=0)
+
+    def test_a_job_waits_for_the_winner_of_its_task_whatever_follows_it(self):
+        board = {"committed": {"messages": ["award"], "consensus_client": {"replicas": "board"}}}
+        seller = {"bidders": "contractor", "mechanism": "confirmed_contract_net", "answer_within": "3s", "bid_window": "10ms"}
+        waits = self.waits({"faults": [{"behaviour": "crash", "agents": "contractor[0]", "at": "1020ms"}], "agents": [
+            {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 1, "work": "200Mf"}, "retry": "10s"},
+             "workload": {"requests": 2, "every": "2980ms", "start": "1s"}},
+            {"group": "member", "count": 3, "stack": ["committed", "auctioned", "hierarchy_member"],
+             "auctioned": {"auctioneer": seller}, **board},
+            {"group": "contractor", "count": 4, "stack": ["committed", "bidder"], **board,
+             "bidder": {"members": [{"cost": cost, "quality": 0.9} for cost in (10, 20, 30, 40)]}},
+            {"group": "board", "count": 4, "stack": ["pbft"], "pbft": {"batch_delay": "50ms"}}]})
+        timer = waits["timers"][0]
+        self.assertEqual(("agents.member.auctioned.auctioneer.answer_within", 3000 * MS), (timer["option"], timer["slowest_ns"]))
+        self.assertEqual(["contractor[0] was down"], [fault["text"] for fault in timer["faults"]])
+
+    def test_retries_during_a_partition_are_waiting(self):
+        cut = {"link": "partition", "between": ["client", "replica"], "from": "900ms", "until": "3950ms"}
+        document = cluster("pbft", cut, load={"requests": 1, "start": "1s"})
+        document["agents"][1]["consensus_client"] = {"retry": "100ms", "extend_retry": False}
+        self.assertIn("100% waiting for a leader to propose it (ended by consensus_client.retry) while agents were cut off",
+                      " ".join(self.summary(document).split()))
+
+    def test_a_bidder_that_would_lose_is_not_named(self):
+        crash = {"behaviour": "crash", "agents": "bidder[2]", "at": "100ms"}
+        timer, = self.waits(sale(crash, bidders=3, work="10Mf", bid_window="500ms"))["timers"]
+        self.assertEqual(("auctioneer.bid_window", []), (timer["name"], timer["faults"]))
+
+    def test_the_wait_for_a_turn_is_not_call_again(self):
+        cut = {"link": "partition", "between": ["buyer", "bidder"], "from": "900ms", "until": "1300ms"}
+        waits = self.waits(sale(cut, bidders=5, requests=5, work="100Mf", answer_within="2s", call_again="500ms",
+                                bid_window="100ms"))
+        self.assertLessEqual(sum(each["slowest_ns"] for each in waits["timers"] if each["name"].endswith("call_again")), 500 * MS)
+
+    def test_a_protocol_can_mark_its_stages(self):
+        def parts(marks):
+            return self.waits({"python": ["kitchen.py"], "stop_at": "2s", "agents": [
+                {"group": "kitchen", "stack": ["kitchen"], "kitchen": {"marks": marks},
+                 "workload": {"requests": 1, "start": "200ms"}}]})["mean_ns"]
+
+        self.write("kitchen.py", KITCHEN)
+        self.assert_parts(parts(False), waiting=800)
+        self.assert_parts(parts(True), computation=100, timer=700, waiting=0)
+        self.assertIn("it waits for the waiter:", self.expect(OK, self.conclave("waits", "a.yaml", "--unit", "slowest")).stdout)
+
+    def test_each_family_names_its_stages(self):
+        for name, words in (("gossip/flood.yaml", "a peer to forward it"), ("membership/crash.yaml", "the suspicion to time out"),
+                            ("auction/cbba_stream.yaml", "its holder's result"), ("consensus/bracha_7.yaml", "a quorum of votes")):
+            with self.subTest(name):
+                path = self.expect(OK, self.conclave("waits", PROJECT / "scenarios" / name, "--unit", "slowest")).stdout
+                self.assertIn(f"it waits for {words}:", path)
+
+    def test_a_message_that_has_arrived_waits_for_an_earlier_one(self):
+        cut = {"link": "partition", "between": ["node[0]", "node[1]"], "from": "1s", "lasts": "1ms"}
+        self.write("a.yaml", json.dumps(peers("exactly_once", "fifo", faults=[cut],
+                                              load={"requests": 2, "every": "5ms", "start": "1s"})))
+        self.assertIn("it waits for an earlier message:",
+                      self.expect(OK, self.conclave("waits", "a.yaml", "--unit", "node[0]:2")).stdout)
+
+    def test_the_parts_leave_out_a_warm_up(self):
+        report = self.report(cluster("raft", count=3, replica={"raft": {"election_timeout": "1s"}},
+                                     load={"rate": "10/s", "duration": "5s"}, over_time={"every": "1s", "after": "3s"}))
+        waits = report["work_timing"]["requests"]["waits"]
+        self.assertEqual((report["performance"]["latency_ns"]["mean"], []), (sum(waits["mean_ns"].values()), waits["timers"]))
 
 
 class Determinism(WaitsTest):

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <vector>
 
+#include "simulator/run/waits/loss_log.hpp"
 #include "simulator/run/waits/step_graph.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/run/waits/wait_sums.hpp"
@@ -86,6 +87,18 @@ TEST_CASE("waits: units that end at one instant find their own events") {
   CHECK(event_of(1, at_ns(5)) == 12);
   CHECK(event_of(2, at_ns(5)) == 10);
   CHECK(event_of(2, at_ns(6)) == 0);
+}
+
+TEST_CASE("waits: a fault is the reason for an attempt only if it has stopped all its copies") {
+  const Circumstance lost{Circumstance::What::lost, kNobody, 0}, cut{Circumstance::What::cut, kNobody, 1};
+  StoppedCopies copies;
+  copies.add(lost, 2);
+  CHECK(copies.reason_for_all(2) == lost);
+  CHECK_FALSE(copies.reason_for_all(3));
+
+  copies.add(cut);
+  copies.add(lost);
+  CHECK_FALSE(copies.reason_for_all(4));
 }
 
 TEST_CASE("waits: only paths that read them make a run measure") {

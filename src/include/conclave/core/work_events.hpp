@@ -1,9 +1,10 @@
 // The events by which a user's protocol enters its own units of work in the run's work ledger:
 //
 //   out.emit(WorkUnitStarted{.kind = "orders", .number = request.number, .request = request.number});
+//   out.emit(WorkUnitReached{.kind = "orders", .number = order, .owner = customer, .stage = "a free cook"});
 //   out.emit(WorkUnitEnded{.kind = "orders", .number = order, .owner = customer});
 //
-// The built-in families need neither, because their own events mark their work.
+// The built-in families need none of them, because their own events mark their work.
 //
 // Any honest agent can end a unit.
 #pragma once
@@ -30,6 +31,25 @@ struct WorkUnitStarted : RecordOf<WorkUnitStarted> {
     field("kind", self.kind);
     field("number", self.number);
     field("request", self.request);
+  }
+};
+
+/// A unit of work enters a stage. It is optional, and only makes the parts of the unit's latency more exact.
+struct WorkUnitReached : RecordOf<WorkUnitReached> {
+  static constexpr std::string_view kName = "work_unit_reached";
+  std::string kind;
+  std::uint64_t number = 0;
+  std::optional<AgentId> owner{};  ///< without a value, the unit belongs to the emitting agent
+  /// What the unit waits for from now on, such as "a free server". If a unit enters a stage again, the time since its
+  /// first entry counts as failed attempts.
+  std::string stage;
+  bool executes = false;  ///< the agent computes for this unit until the next stage
+  static void fields(auto& self, auto& field) {
+    field("kind", self.kind);
+    field("number", self.number);
+    field("owner", self.owner);
+    field("stage", self.stage);
+    field("executes", self.executes);
   }
 };
 

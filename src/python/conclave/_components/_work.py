@@ -14,6 +14,19 @@ class WorkUnitStarted(BuiltIn, kind="work_unit_started"):
     request: int
 
 
+class WorkUnitReached(BuiltIn, kind="work_unit_reached"):
+    """A unit enters a stage, in which it waits for `stage`, such as "a free server". Give its `owner` if that is another agent.
+
+    Set `executes` if this agent computes for the unit until the next stage. The event is optional, and makes the parts of the
+    latency more exact (docs/reference/waits.md).
+    """
+    kind: str
+    number: int
+    owner: int | None
+    stage: str
+    executes: bool
+
+
 class WorkUnitEnded(BuiltIn, kind="work_unit_ended"):
     """A unit is completed, or has `failed`. Give its `owner` if that is another agent."""
     kind: str

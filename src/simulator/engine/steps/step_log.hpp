@@ -23,8 +23,9 @@ namespace conclave {
 /// Stands for a fault that has no entry in the scenario's `faults`, or whose entry is unknown.
 inline constexpr std::uint32_t kNoFaultEntry = UINT32_MAX;
 
-/// An agent keeps at most one lost message for each such period, because broadcasts can lose millions.
-inline constexpr Duration kLossSpacing = std::chrono::milliseconds(1);
+/// A process that is down keeps at most so many missed messages in each period, because broadcasts can bring millions.
+inline constexpr std::size_t kMissesPerPeriod = 4;
+inline constexpr Duration kMissPeriod = std::chrono::milliseconds(1);
 
 struct LoggedStep {
   /// `boot` is a start or a restart. `host` is an answer that the host gives for a stopped process.
@@ -55,6 +56,8 @@ struct LoggedStart {
   Duration after{};        ///< The length of a timer, without any wait for the agent's link.
   std::uint32_t step = 0;  ///< The position of the step among those of its agent.
   Kind kind = Kind::timer;
+  /// The copies of messages that the step has sent, if it is a timer. It is 0 if they are too many to count here.
+  std::uint16_t copies = 0;
 };
 
 /// A link fault has delayed the message that is the input of a step.

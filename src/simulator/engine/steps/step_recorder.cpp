@@ -42,6 +42,15 @@ LoggedStart start_of_work(LoggedStart::Kind kind, const WorkKey& key, std::uint3
   return {.key = {key.name, key.layer, key.id}, .step = step, .kind = kind};
 }
 
+std::uint16_t copies_sent(AgentId sender, const Outbox& effects) {
+  std::uint64_t copies = 0;
+  for (const Effect& effect : effects.effects()) {
+    if (const auto* send = std::get_if<Send>(&effect)) copies += send->to.count(sender);
+    if (std::holds_alternative<Transfer>(effect)) copies++;
+  }
+  return copies <= UINT16_MAX ? static_cast<std::uint16_t>(copies) : std::uint16_t{0};
+}
+
 }  // namespace
 
 StepRecorder::StepRecorder(Simulation& simulation, StepLog& log) : simulation_(simulation), log_(log) {
@@ -99,6 +108,7 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
   const auto position = static_cast<std::uint32_t>(own.steps.size() - 1);
   if (own.steps.size() % kStepsPerCount == 0) steps_.fetch_add(kStepsPerCount, std::memory_order_relaxed);
 
+  const std::size_t earlier_starts = own.starts.size();
   for (const Effect& effect : effects.effects()) {
     if (std::holds_alternative<Emit>(effect)) {
       step.emits = true;
@@ -113,6 +123,10 @@ StepDetails& StepRecorder::details_of(AgentId agent) {
       step.sends = true;
     }
   }
+
+  if (!step.sends || own.starts.size() == earlier_starts) return;
+  const std::uint16_t copies = copies_sent(agent.id, effects);
+  for (std::size_t i = earlier_starts; i < own.starts.size(); i++) own.starts[i].copies = copies;
 }
 
 void StepRecorder::note_step(const Agent& agent, const Cause& cause, Time done, const Outbox& effects) {
@@ -173,7 +187,7 @@ void StepRecorder::note_transfer(const Agent& from, std::uint64_t message) {
 
 void StepRecorder::note_missed(const Agent& to, const Carried& message, Time now) {
   std::vector<LoggedMiss>& misses = details_of(to.id).misses;
-  if (misses.empty() || now - misses.back().time >= kLossSpacing)
+  if (misses.size() < kMissesPerPeriod || now - misses[misses.size() - kMissesPerPeriod].time >= kMissPeriod)
     misses.push_back({now, message.id.from, message.id.number});
 }
 

@@ -107,7 +107,7 @@ RunCauses late_work_causes(const RunFacts& facts, const RunEvidence& evidence) {
     const auto bound = bounds.find(kind.name);
     if (bound == bounds.end()) continue;
     std::vector<EndedUnit> late;
-    std::ranges::copy_if(kind.units, std::back_inserter(late),
+    std::ranges::copy_if(kind.all_units, std::back_inserter(late),
                          [&](const EndedUnit& unit) { return is_late_unit(unit, bound->second, facts); });
     if (late.empty()) continue;
 

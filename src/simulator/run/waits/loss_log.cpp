@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/faults/delay_effects.hpp"
 #include "core/faults/fault_events.hpp"
 
 namespace conclave {
@@ -20,30 +19,35 @@ Circumstance circumstance_of_drop(const Event& drop, std::uint32_t fault) {
 void LossLog::observe(const Event& event) {
   using What = Circumstance::What;
   const std::uint32_t fault = event.faults.empty() ? kNoFaultEntry : *event.faults.begin();
-  if (event.kind == EventKind::dropped)
-    return add(event.agent,
-               {event.time, event.peer, event.agent, event.message, true, circumstance_of_drop(event, fault)});
+  first_fault_ = std::min(first_fault_, event.time);
+  if (event.kind == EventKind::dropped) {
+    // The copies that a link rule has added are not among those that the sender has counted.
+    if (event.copy == 0) add_stopped_copy(event.peer, event.message, circumstance_of_drop(event, fault));
+    return;
+  }
 
-  const auto* injected = event.record->as<FaultInjected>();
-  if (!injected) return;
-  const FaultEffect effect = effect_of(injected->what);
-  if (effect == FaultEffect::crashed) return note_state(What::down, event, fault);
-  if (effect == FaultEffect::paused) return note_state(What::paused, event, fault);
-  if (effect == FaultEffect::slowed) return note_state(What::slow, event, fault);
-
-  const bool is_cut_off = effect == FaultEffect::cut_off;
-  if (!is_cut_off && (injected->message.empty() || only_delays(injected->what))) return;
-  const Circumstance circumstance{is_cut_off ? What::cut : What::misbehaved, is_cut_off ? kNobody : event.agent, fault};
-  add(event.agent, {event.time, event.agent, injected->peer, event.number, false, circumstance});
+  const FaultEffect effect = effect_of(event.record->as<FaultInjected>()->what);
+  if (effect == FaultEffect::crashed) note_state(What::down, event, fault);
+  if (effect == FaultEffect::paused) note_state(What::paused, event, fault);
+  if (effect == FaultEffect::slowed) note_state(What::slow, event, fault);
 }
 
-void LossLog::add(AgentId reporter, const MessageLoss& loss) {
-  if (next_kept_.size() <= index(reporter)) next_kept_.resize(index(reporter) + std::size_t{1});
-  Time& next = next_kept_[index(reporter)];
-  if (loss.time < next) return;
+void LossLog::add_stopped_copy(AgentId sender, std::uint64_t message, const Circumstance& reason) {
+  if (stopped_.size() <= index(sender)) stopped_.resize(index(sender) + std::size_t{1});
+  std::vector<StoppedMessage>& own = stopped_[index(sender)];
+  auto known = std::ranges::lower_bound(own, message, {}, &StoppedMessage::number);
+  if (known == own.end() || known->number != message) known = own.insert(known, {message});
+  known->copies.add(reason);
+}
 
-  next = loss.time + kLossSpacing;
-  losses_.push_back(loss);
+StoppedCopies LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after) const {
+  StoppedCopies all;
+  if (index(sender) >= stopped_.size()) return all;
+  const std::vector<StoppedMessage>& own = stopped_[index(sender)];
+  for (auto each = std::ranges::lower_bound(own, first, {}, &StoppedMessage::number);
+       each != own.end() && each->number < after; ++each)
+    all.add(each->copies);
+  return all;
 }
 
 void LossLog::note_state(Circumstance::What what, const Event& event, std::uint32_t fault) {

@@ -1,10 +1,8 @@
-// The messages that the network has lost, or that a behaviour has withheld or changed, and the faults that have stopped
-// or slowed agents. They stand beside the waits of a path.
+// The copies of messages that the network has dropped, and the faults that have stopped or slowed agents.
 #pragma once
 
 #include <cstdint>
 #include <map>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -13,32 +11,50 @@
 
 namespace conclave {
 
-struct MessageLoss {
-  Time time;
-  AgentId from{};
-  AgentId to{};  ///< It is kNobody if a behaviour has withheld a broadcast.
-  /// The sender's number of the message. If the message was never sent, it is the number of the event that says so.
-  std::uint64_t number = 0;
-  bool was_sent = true;
-  Circumstance circumstance;
+/// Counts copies of messages that did not arrive, and keeps their reason if all have the same.
+class StoppedCopies {
+ public:
+  void add(const Circumstance& reason, std::uint32_t copies = 1) {
+    if (copies == 0) return;
+    reason_ = count_ == 0 || reason == reason_ ? reason : Circumstance();
+    count_ += copies;
+  }
+  void add(const StoppedCopies& other) { add(other.reason_, other.count_); }
+
+  /// Returns the one fault that has stopped all of so many copies, if there is one.
+  Circumstance reason_for_all(std::uint32_t sent) const {
+    return sent > 0 && count_ >= sent ? reason_ : Circumstance();
+  }
+
+ private:
+  std::uint32_t count_ = 0;
+  Circumstance reason_;
 };
 
 class LossLog {
  public:
-  /// Takes a `dropped` event, or an emitted one.
+  /// Takes a `dropped` event, or an emitted FaultInjected.
   void observe(const Event& event);
 
-  /// The losses in the order of time. Each agent has at most one in each kLossSpacing.
-  std::span<const MessageLoss> losses() const { return losses_; }
+  /// Returns the dropped copies of the sender's messages from `first` to before `after`. The reason `down` means that
+  /// the host of its agent or of the sender was off.
+  StoppedCopies stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after) const;
   /// Returns the entry of the fault that last did this to the agent up to that time, or kNoFaultEntry.
   std::uint32_t fault_behind(Circumstance::What what, AgentId agent, Time time) const;
+  /// The time at which a message was first dropped, or a fault first reported; kNever if there was neither.
+  Time first_fault() const { return first_fault_; }
 
  private:
-  void add(AgentId reporter, const MessageLoss& loss);
+  struct StoppedMessage {
+    std::uint64_t number = 0;
+    StoppedCopies copies{};
+  };
+
+  void add_stopped_copy(AgentId sender, std::uint64_t message, const Circumstance& reason);
   void note_state(Circumstance::What what, const Event& event, std::uint32_t fault);
 
-  std::vector<MessageLoss> losses_;
-  std::vector<Time> next_kept_;  ///< The index is the agent.
+  Time first_fault_ = kNever;
+  std::vector<std::vector<StoppedMessage>> stopped_;  ///< The index is the sender. Each list has ascending numbers.
   /// The times at which another fault than before has put an agent into a state.
   std::map<std::pair<AgentId, Circumstance::What>, std::vector<std::pair<Time, std::uint32_t>>> states_;
 };

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -18,13 +17,6 @@ class OpenPeriods {
   void add(TimeWindow period) {
     if (!periods_.empty() && period.from < periods_.back().from) is_joined_ = false;
     append(period);
-  }
-
-  /// True if a period began before this time, and has not ended by then.
-  bool covers(Time time) {
-    join();
-    const auto later = std::ranges::lower_bound(periods_, time, {}, &TimeWindow::from);
-    return later != periods_.begin() && time < std::prev(later)->until;
   }
 
   /// Returns the number of separate periods.

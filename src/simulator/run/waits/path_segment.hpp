@@ -25,17 +25,30 @@ enum class WaitPart : std::uint8_t {
   disk,
   execution,
   timer,
-  later_work,
+  waiting,
   earlier_work,
 };
 
 /// The keys of the parts in the results, in the order of the enumeration.
 inline constexpr std::array<std::string_view, 13> kWaitPartNames{
-    "travel",   "link", "fault_delay", "tcp",   "handling",   "stopped",     "computation",
-    "transfer", "disk", "execution",   "timer", "later_work", "earlier_work"};
+    "travel",   "link", "fault_delay", "tcp",   "handling", "stopped",     "computation",
+    "transfer", "disk", "execution",   "timer", "waiting",  "earlier_work"};
+
+/// Stored results of the releases up to 0.15.0 have this key in place of `waiting`.
+inline constexpr std::string_view kStoredWaitingName = "later_work";
+
+/// Returns today's key for the key of a part in stored results.
+constexpr std::string_view current_part_name(std::string_view stored) {
+  return stored == kStoredWaitingName ? kWaitPartNames[static_cast<std::size_t>(WaitPart::waiting)] : stored;
+}
 
 constexpr std::string_view name_of(WaitPart part) {
   return kWaitPartNames[static_cast<std::size_t>(part)];
+}
+
+/// The results divide these parts by what the unit has waited for.
+constexpr bool is_told_by_stage(WaitPart part) {
+  return part == WaitPart::waiting || part == WaitPart::earlier_work;
 }
 
 /// A step in the StepLog.
@@ -47,18 +60,17 @@ struct StepId {
   auto operator<=>(const StepId&) const = default;
 };
 
-/// A fault that acted during a wait. Beside a timer it is an estimate, and need not have caused the wait.
+/// A fault that acted on a unit during a wait. Another obstacle may have been just behind it.
 struct Circumstance {
   enum class What : std::uint8_t {
     none,
     down,
     paused,
-    slow,        ///< The agent's steps took longer.
-    slow_disk,   ///< The agent's disk was slow or stalled.
-    misbehaved,  ///< A behaviour withheld or changed the agent's messages.
-    lost,        ///< The network lost messages.
-    cut,         ///< A partition, an outage of a link or the radio range stopped messages.
-    delayed,     ///< A fault delayed the message.
+    slow,       ///< The agent's steps took longer.
+    slow_disk,  ///< The agent's disk was slow or stalled.
+    lost,       ///< The network lost messages.
+    cut,        ///< A partition, an outage of a link or the radio range stopped messages.
+    delayed,    ///< A fault delayed the message.
   };
 
   What what = What::none;
@@ -77,8 +89,10 @@ struct PathSegment {
   Time until;
   StepId step;  ///< The step whose input was on its way, or which was being handled.
   WaitPart part{};
-  std::uint32_t timer = kNoTimer;  ///< The position in the TimerCatalog, if the part is `timer`.
+  /// The position in the TimerCatalog, if the part is `timer`, or `waiting` that the expiry of a timer has ended.
+  std::uint32_t timer = kNoTimer;
   Circumstance beside{};
+  std::string_view waits_for{};  ///< The words of its stage, which may be empty. They live as long as the RunPaths.
 
   Duration length() const { return until - from; }
 };
@@ -88,6 +102,7 @@ struct EndedUnit {
   AgentId owner = kNobody;
   AgentId peer = kNobody;
   std::uint64_t number = 0;
+  std::uint64_t part = 0;
   Time offered;
   Time ended;
   StepId last;  ///< A unit without latency needs no step.

@@ -8,18 +8,18 @@ namespace conclave {
 /// Takes segments off the end of a period.
 class PathWalker::Cutter {
  public:
-  Cutter(const EndedUnit& unit, std::vector<PathSegment>& segments)
-      : offered_(unit.offered), now_(unit.ended), segments_(segments) {}
+  Cutter(const PathStretch& stretch, std::vector<PathSegment>& segments)
+      : from_(stretch.from), now_(stretch.until), segments_(segments) {}
 
   /// The following segments belong to this step, and begin no earlier than the end of its parent.
   void begin_step(StepId step, Time parent_done) {
     step_ = step;
-    floor_ = std::max(offered_, parent_done);
+    floor_ = std::max(from_, parent_done);
   }
   AgentId agent() const { return step_.agent; }
   Time now() const { return now_; }
   TimeWindow rest() const { return {floor_, now_}; }
-  bool has_reached_offer() const { return now_ <= offered_; }
+  bool is_finished() const { return now_ <= from_; }
 
   [[gnu::always_inline]] void take_from(Time from, WaitPart part, const Circumstance& beside = {},
                                         std::uint32_t timer = kNoTimer) {
@@ -37,7 +37,7 @@ class PathWalker::Cutter {
   }
 
  private:
-  const Time offered_;
+  const Time from_;
   Time now_;
   Time floor_;
   StepId step_;
@@ -56,31 +56,37 @@ PathWalker::PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeli
     is_impaired_[each] = !faults.downtimes(AgentId{each}).empty() || !faults.impairments(AgentId{each}).empty() ? 1 : 0;
 }
 
-void PathWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments) {
-  segments.clear();
-  Cutter cutter(unit, segments);
-  for (StepId id = unit.last; !cutter.has_reached_offer();) {
+bool PathWalker::walk(const PathStretch& stretch, std::vector<PathSegment>& segments) {
+  Cutter cutter(stretch, segments);
+  StepId id = stretch.last;
+  while (!cutter.is_finished()) {
     const LoggedStep& step = graph_[id];
-    const StepGraph::Origin origin = step.arrived > unit.offered ? graph_.origin(id) : StepGraph::Origin();
-    cutter.begin_step(id, origin.parent ? graph_[origin.parent].done : unit.offered);
+    const StepGraph::Origin origin = step.arrived > stretch.from ? graph_.origin(id) : StepGraph::Origin();
+    cutter.begin_step(id, origin.parent ? graph_[origin.parent].done : stretch.from);
     add_time_at_agent(step, cutter);
-    if (cutter.has_reached_offer()) return;
+    if (cutter.is_finished()) break;
 
-    // Each case takes the time up to the end of the parent, or up to the offer if there is none.
+    // Each case takes the time up to the end of the parent, or up to the stage's beginning if there is none.
     switch (step.input) {
       case LoggedStep::Input::message: add_message(id, origin.parent, cutter); break;
       case LoggedStep::Input::timer: add_timer(id, origin, cutter); break;
-      case LoggedStep::Input::work: {
-        const bool is_transfer = origin.start && origin.start->kind == LoggedStart::Kind::transfer;
-        cutter.take_rest(is_transfer ? WaitPart::transfer : WaitPart::computation);
-        break;
-      }
-      case LoggedStep::Input::request: cutter.take_rest(WaitPart::later_work); break;
+      case LoggedStep::Input::work: add_work(id, origin, cutter); break;
+      case LoggedStep::Input::request: cutter.take_rest(WaitPart::waiting); break;
       case LoggedStep::Input::boot:
-      case LoggedStep::Input::host: add_stop(id, origin.parent, cutter); break;
+      case LoggedStep::Input::host: add_stop(id, cutter); break;
     }
     id = origin.parent;
   }
+  return leads_to_beginning(id, stretch);
+}
+
+/// Several steps can lie at the time at which a stage begins.
+bool PathWalker::leads_to_beginning(StepId id, const PathStretch& stretch) {
+  for (; id && graph_[id].done >= stretch.from; id = graph_.origin(id).parent) {
+    const bool is_at_owner = stretch.owner == kNobody || id.agent == stretch.owner;
+    if (stretch.first ? id == stretch.first : is_at_owner && graph_[id].arrived <= stretch.from) return true;
+  }
+  return false;
 }
 
 /// Covers the time from the arrival of the input to the end of the step.
@@ -160,30 +166,68 @@ void PathWalker::add_timer(StepId id, const StepGraph::Origin& origin, Cutter& c
   if (role.part == WaitPart::disk)
     return cutter.take_rest(role.part, impairment_of(id.agent, BenignFault::storage, cutter.rest()));
 
+  if (ran_on_busy_link(id, origin.parent)) return cutter.take_rest(WaitPart::link);
+
   // A timer can first wait until the agent's link has sent its messages.
   cutter.take(start.after, WaitPart::timer, {}, role.timer);
   cutter.take_rest(WaitPart::link);
 }
 
-/// Covers the time from an agent's last step before a stop to a step that follows the stop.
-void PathWalker::add_stop(StepId id, StepId previous, Cutter& cutter) const {
+/// A timer that sets itself again while its agent's uplink is nearly always busy only polls that link.
+bool PathWalker::ran_on_busy_link(StepId expiry, StepId setter) const {
+  constexpr std::int64_t kBusyLinkPercent = 90;
+  if (!setter) return false;
+  const LoggedStep &set = graph_[setter], &expired = graph_[expiry];
+  if (set.input != LoggedStep::Input::timer || set.source != expired.source || set.layer != expired.layer) return false;
+
+  return expired.uplink_busy - set.uplink_busy >= (expired.done - set.done) / 100 * kBusyLinkPercent;
+}
+
+void PathWalker::add_work(StepId id, const StepGraph::Origin& origin, Cutter& cutter) const {
+  if (origin.start && origin.start->kind == LoggedStart::Kind::transfer) return cutter.take_rest(WaitPart::transfer);
+
+  const std::span<const Downtime> pauses = faults_.downtimes(id.agent, cutter.rest());
+  for (auto pause = pauses.rbegin(); pause != pauses.rend(); ++pause) {
+    cutter.take_from(pause->window.until, WaitPart::computation);
+    cutter.take_from(pause->began, WaitPart::stopped, stop_of(id.agent, *pause));
+  }
+  cutter.take_rest(WaitPart::computation);
+}
+
+/// Covers the time before a step that follows a stop. No step shows what the unit was doing before that stop.
+void PathWalker::add_stop(StepId id, Cutter& cutter) const {
   const Time arrived = graph_[id].arrived;
   const Downtime* downtime = downtime_at(id.agent, arrived - Duration(1));
   if (!downtime) downtime = downtime_at(id.agent, arrived);
   if (!downtime) return cutter.take_rest(WaitPart::stopped);
   cutter.take_from(downtime->began, WaitPart::stopped, stop_of(id.agent, *downtime));
+  cutter.take_rest(WaitPart::waiting);
+}
 
-  // The agent was up until the stop. It was busy only if that has interrupted the work of its last step.
-  WaitPart part = WaitPart::later_work;
-  if (previous) {
-    const std::vector<LoggedStart>& starts = graph_.log().agents[index(id.agent)].starts;
-    for (auto start = std::ranges::lower_bound(starts, previous.position, {}, &LoggedStart::step);
-         start != starts.end() && start->step == previous.position; ++start) {
-      if (start->kind == LoggedStart::Kind::computation) part = WaitPart::computation;
-      if (start->kind == LoggedStart::Kind::transfer) part = WaitPart::transfer;
-    }
-  }
-  cutter.take_rest(part);
+Circumstance PathWalker::stopper_of_attempt(StepId expiry) {
+  const auto [setter, start] = graph_.origin(expiry);
+  if (!start || start->copies == 0) return {};
+  const std::vector<LoggedStep>& steps = graph_.log().agents[index(setter.agent)].steps;
+  const std::uint64_t first = steps[setter.position].first_message, after = steps[setter.position + 1].first_message;
+
+  if (!misses_) collect_misses();
+  StoppedCopies stopped = losses_.stopped_copies(setter.agent, first, after);
+  for (auto miss = misses_->lower_bound({setter.agent, first});
+       miss != misses_->end() && miss->first < std::pair(setter.agent, after); ++miss)
+    stopped.add(miss->second);
+
+  // An outage also drops the messages from the host that is off, so the receiver is named only if it was stopped.
+  const Circumstance reason = stopped.reason_for_all(start->copies);
+  const bool is_bystander = reason.what == Circumstance::What::down &&
+                            faults_.downtimes(reason.agent, {graph_[setter].done, graph_[expiry].arrived}).empty();
+  return is_bystander ? Circumstance() : reason;
+}
+
+void PathWalker::collect_misses() {
+  auto& misses = misses_.emplace();
+  for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++)
+    for (const LoggedMiss& miss : graph_.details(AgentId{each}).misses)
+      misses[{miss.from, miss.message}].add(stop_at(AgentId{each}, miss.time));
 }
 
 const Downtime* PathWalker::downtime_at(AgentId agent, Time time) const {

@@ -1,10 +1,12 @@
-// Follows the parents of steps from the end of a unit to its offer, and divides that time into parts. The segments add
-// up to the latency, to the nanosecond. This is the plain path, before the rules of path_rules.hpp.
+// Follows the parents of steps back through one stage of a unit, and divides that time into parts. The segments add up
+// to the stage's length, to the nanosecond. This is the plain path, before the rules of unit_walker.hpp.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "observe/fault_timeline.hpp"
@@ -14,15 +16,27 @@
 
 namespace conclave {
 
+/// The period of a stage, with the steps at its ends.
+struct PathStretch {
+  StepId last;
+  StepId first{};  ///< There is none if the stage begins with the unit's offer.
+  Time from;
+  Time until;
+  AgentId owner = kNobody;  ///< The agent of that offer, if it has one.
+};
+
 class PathWalker {
  public:
   /// Borrows all arguments but `partitions`, which has the positions of the partitions among the scenario's faults.
   PathWalker(StepGraph& graph, TimerCatalog& timers, const FaultTimeline& faults, const LossLog& losses,
              std::set<std::uint32_t> partitions);
 
-  /// Replaces the segments by those of the unit, the latest first. None of them is empty.
-  void walk(const EndedUnit& unit, std::vector<PathSegment>& segments);
+  /// Appends the segments, the latest first. None of them is empty. Returns whether the stage is closed: the walk has
+  /// reached the very step that began it, so the unit has itself caused each step in between.
+  bool walk(const PathStretch& stretch, std::vector<PathSegment>& segments);
 
+  /// Returns the one fault that has stopped every copy which the setter of this timer has sent, if there is one.
+  Circumstance stopper_of_attempt(StepId expiry);
   /// Says whether the agent was down or paused at this time.
   Circumstance stop_at(AgentId agent, Time time) const;
 
@@ -33,7 +47,11 @@ class PathWalker {
   void add_busy_time(Time from, const Circumstance& slow, Cutter& cutter) const;
   void add_message(StepId id, StepId sender, Cutter& cutter);
   void add_timer(StepId id, const StepGraph::Origin& origin, Cutter& cutter);
-  void add_stop(StepId id, StepId previous, Cutter& cutter) const;
+  void add_work(StepId id, const StepGraph::Origin& origin, Cutter& cutter) const;
+  void add_stop(StepId id, Cutter& cutter) const;
+  bool leads_to_beginning(StepId id, const PathStretch& stretch);
+  bool ran_on_busy_link(StepId expiry, StepId setter) const;
+  void collect_misses();
   /// Returns null if the agent was running at this time.
   const Downtime* downtime_at(AgentId agent, Time time) const;
   Circumstance stop_of(AgentId agent, const Downtime& downtime) const;
@@ -48,6 +66,8 @@ class PathWalker {
   const std::set<std::uint32_t> partitions_;
   std::vector<char> is_impaired_;  ///< For each agent, whether it was ever stopped, slow, or had a faulty disk.
   std::map<AgentId, std::vector<LoggedTcpCopy>> tcp_copies_;  ///< Each list is ordered by message and receiver.
+  /// The copies that have reached stopped processes, by their sender and message. It is collected when it is needed.
+  std::optional<std::map<std::pair<AgentId, std::uint64_t>, StoppedCopies>> misses_;
 };
 
 }  // namespace conclave

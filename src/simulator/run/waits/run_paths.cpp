@@ -1,8 +1,6 @@
 #include "simulator/run/waits/run_paths.hpp"
 
 #include <algorithm>
-#include <limits>
-#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -69,42 +67,43 @@ UnitsByLatency select_by_latency(std::span<const EndedUnit> units) {
 }  // namespace
 
 RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
-                   const LossLog& losses)
+                   const LossLog& losses, std::span<const std::unique_ptr<StageTracker>> trackers)
     : scenario_(scenario),
       facts_(facts),
       ends_(ends),
       graph_(steps),
       timers_(graph_, facts.roster, facts.estimate),
       walker_(graph_, timers_, facts.faults->timeline(), losses, entries_of_partitions(scenario)),
-      faults_(scenario.roster, graph_, walker_, facts.faults->timeline(), losses),
-      rules_(scenario.roster, graph_, timers_, faults_) {}
+      trackers_(trackers),
+      first_fault_(losses.first_fault()) {}
 
 void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, const Visit& visit) {
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
-  const WorkEnds* ends = ends_.of_kind(account.kind().name);
-  OpenPeriods open;
-  ServedPeriods served;
-  account.each(end, [&](const WorkUnit& unit) {
-    open.add({unit.offered, unit.ended});
-    const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
-    if (is_completed && unit.ended > unit.offered) served.add({unit.offered, unit.ended});
+  if (scenario_.over_time) kind.from = Time(scenario_.over_time->after);
 
+  const WorkEnds* ends = ends_.of_kind(account.kind().name);
+  account.each(end, [&](const WorkUnit& unit) {
+    const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
     const StepId last = is_completed ? ending_step(unit, ends, graph_) : StepId();
     if (last || (is_completed && unit.ended == unit.offered)) {
-      kind.units.push_back({unit.owner, unit.peer, unit.number, unit.offered, unit.ended, last});
-    } else {
+      kind.all_units.push_back({unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.ended, last});
+    } else if (unit.offered >= kind.from) {
       kind.without_path += unit.count;
     }
   });
-  kind.longer_timers =
-      std::make_unique<LongerTimers>(scenario_.roster, graph_, timers_, faults_, std::move(open), std::move(served));
 
-  // The rules need the usual path, so a survey of the steps must precede the division.
-  if (std::optional<UsualPath> usual = rules_.survey(kind.units, 1, walked_steps_max())) {
-    kind.usual = std::move(*usual);
+  const auto measured = std::stable_partition(kind.all_units.begin(), kind.all_units.end(),
+                                              [&](const EndedUnit& unit) { return unit.offered < kind.from; });
+  kind.units = {measured, kind.all_units.end()};
+
+  const auto tracker = std::ranges::find_if(trackers_, [&](const auto& each) { return each->covers(kind.name); });
+  kind.walker = std::make_unique<UnitWalker>(
+      kind.name, kind.all_units, tracker == trackers_.end() ? nullptr : tracker->get(), graph_, timers_, walker_);
+
+  if (const std::size_t stride = stride_for(kind.units); stride == 1) {
     divide_all(kind, visit);
   } else {
-    divide_samples(kind, visit);
+    divide_samples(stride, kind, visit);
   }
 }
 
@@ -119,8 +118,7 @@ void RunPaths::divide_all(KindPaths& kind, const Visit& visit) {
   std::vector<PathSegment> segments;
   for (std::size_t i = 0; i < kind.units.size(); i++) {
     const EndedUnit& unit = kind.units[i];
-    walker_.walk(unit, segments);
-    rules_.apply(unit, kind.usual, *kind.longer_timers, segments);
+    kind.walker->walk(unit, segments);
     visit(unit, segments);
 
     const auto add_to = [&](WaitSums& sums) {
@@ -138,10 +136,8 @@ void RunPaths::divide_all(KindPaths& kind, const Visit& visit) {
 }
 
 /// Each division takes a sample of its own, because that of the mean can miss the slowest units.
-void RunPaths::divide_samples(KindPaths& kind, const Visit& visit) {
-  const std::size_t stride = stride_for(kind.units);
+void RunPaths::divide_samples(std::size_t stride, KindPaths& kind, const Visit& visit) {
   kind.is_sampled = true;
-  kind.usual = rules_.survey(kind.units, stride, std::numeric_limits<std::uint64_t>::max()).value_or(UsualPath{});
   kind.mean = divide_every(stride, kind, kind.units, visit);
 
   const auto divide_at = [&](const std::vector<std::size_t>& positions) {
@@ -182,8 +178,7 @@ const KindPaths* RunPaths::find(std::string_view kind) const {
 
 std::vector<PathSegment> RunPaths::path(const KindPaths& kind, const EndedUnit& unit) {
   std::vector<PathSegment> segments;
-  walker_.walk(unit, segments);
-  rules_.apply(unit, kind.usual, *kind.longer_timers, segments);
+  kind.walker->walk(unit, segments);
   std::ranges::reverse(segments);
   return segments;
 }
@@ -203,8 +198,7 @@ WaitBreakdown RunPaths::divide_every(std::size_t stride, const KindPaths& kind, 
 
   std::vector<PathSegment> segments;
   for (std::size_t i = first; i < units.size(); i += stride) {
-    walker_.walk(units[i], segments);
-    rules_.apply(units[i], kind.usual, *kind.longer_timers, segments);
+    kind.walker->walk(units[i], segments);
     sums.add_path(segments);
     if (visit) visit(units[i], segments);
   }

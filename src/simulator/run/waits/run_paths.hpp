@@ -4,7 +4,7 @@
 //     for (const PathSegment& segment : paths.path(kind, kind.units.front())) ...
 //
 // RunPaths combines what the WaitMeter has collected. StepGraph finds the parent of a step, TimerCatalog names a timer,
-// and PathWalker divides one unit's latency into segments. PathRules renames segments and puts faults beside them, and
+// and PathWalker divides one stage into segments. UnitWalker joins the stages of a unit and applies the rules, and
 // WaitSums adds the paths up. A PathReader among RunOptions::path_readers gets single paths.
 #pragma once
 
@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-#include "simulator/run/waits/path_rules.hpp"
+#include "simulator/run/waits/unit_walker.hpp"
 #include "simulator/run/waits/wait_sums.hpp"
 #include "simulator/run/waits/work_end_log.hpp"
 
@@ -28,10 +28,11 @@ struct Scenario;
 struct KindPaths {
   std::string name;  ///< The kind's key in `work_timing`.
   const WorkAccount* account = nullptr;
-  std::vector<EndedUnit> units{};  ///< The completed units that have a path, as the ledger lists them.
-  std::uint64_t without_path = 0;  ///< The other counted units, of which nearly all did not complete.
-  UsualPath usual{};
-  std::unique_ptr<LongerTimers> longer_timers{};
+  std::vector<EndedUnit> all_units{};  ///< The completed units that have a path. Those of a warm-up are first.
+  Time from = kStartOfRun;             ///< The end of the warm-up. The other members omit the units offered before it.
+  std::span<const EndedUnit> units{};  ///< The rest of `all_units`, as the ledger lists them.
+  std::uint64_t without_path = 0;      ///< The other counted units, of which nearly all did not complete.
+  std::unique_ptr<UnitWalker> walker{};
   bool is_sampled = false;  ///< The paths are too long to walk all of them.
   WaitBreakdown mean{};
   WaitBreakdown median{};   ///< It covers the middle 10% of the units by their latency.
@@ -45,7 +46,7 @@ class RunPaths {
 
   /// Borrows all arguments, which must be complete.
   RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
-           const LossLog& losses);
+           const LossLog& losses, std::span<const std::unique_ptr<StageTracker>> trackers);
   RunPaths(const RunPaths&) = delete;
   RunPaths& operator=(const RunPaths&) = delete;
 
@@ -67,7 +68,10 @@ class RunPaths {
   /// Returns the step that sent the message, set the timer or began the work, if there is one.
   StepId parent(StepId id) { return graph_.origin(id).parent; }
   const KnownTimer& timer(std::uint32_t position) const { return timers_[position]; }
-  bool is_tick(std::uint32_t timer, AgentId agent) { return rules_.is_tick(timer, agent); }
+  bool is_tick(std::uint32_t timer, AgentId agent) { return timers_.is_tick(timer, agent); }
+  bool mostly_expires(std::uint32_t timer, AgentId agent) { return timers_.mostly_expires(timer, agent); }
+  /// The time from which a fault may have acted in the run, or kNever.
+  Time first_fault() const { return first_fault_; }
   const Scenario& scenario() const { return scenario_; }
   const RunFacts& facts() const { return facts_; }
 
@@ -75,7 +79,7 @@ class RunPaths {
   std::uint64_t walked_steps_max() const;
   std::size_t stride_for(std::span<const EndedUnit> units);
   void divide_all(KindPaths& kind, const Visit& visit);
-  void divide_samples(KindPaths& kind, const Visit& visit);
+  void divide_samples(std::size_t stride, KindPaths& kind, const Visit& visit);
   WaitBreakdown divide_every(std::size_t stride, const KindPaths& kind, std::span<const EndedUnit> units,
                              const Visit& visit);
 
@@ -85,8 +89,8 @@ class RunPaths {
   StepGraph graph_;
   TimerCatalog timers_;
   PathWalker walker_;
-  FaultFinder faults_;
-  PathRules rules_;
+  const std::span<const std::unique_ptr<StageTracker>> trackers_;
+  const Time first_fault_;
   std::vector<KindPaths> kinds_;
 };
 

@@ -58,6 +58,7 @@ nlohmann::ordered_json stored_wait(RunPaths& paths, const AlikeSegments& alike) 
                               {"step", stored_step(paths, longest.step)},
                               {"origin", stored_step(paths, paths.parent(longest.step))}};
   if (longest.timer != kNoTimer) wait["timer"] = paths.timer(longest.timer).name;
+  if (!longest.waits_for.empty()) wait["waits_for"] = longest.waits_for;
   if (!longest.beside) return wait;
 
   wait["while"] = circumstance_text(paths, longest.beside);
@@ -67,11 +68,10 @@ nlohmann::ordered_json stored_wait(RunPaths& paths, const AlikeSegments& alike) 
 }
 
 nlohmann::ordered_json stored_waits(RunPaths& paths, std::span<const PathSegment> segments, Duration latency) {
-  std::map<std::tuple<WaitPart, std::uint32_t, std::uint32_t>, AlikeSegments> by_kind;
+  std::map<std::tuple<WaitPart, std::uint32_t, std::uint32_t, std::string_view>, AlikeSegments> by_kind;
   for (const PathSegment& segment : segments) {
-    // The fault beside a timer is an estimate, so it does not divide the timer's waits.
-    const std::uint32_t fault = segment.part == WaitPart::timer ? kNoFaultEntry : segment.beside.fault;
-    AlikeSegments& alike = by_kind[{segment.part, segment.timer, fault}];
+    const std::string_view stage = is_told_by_stage(segment.part) ? segment.waits_for : std::string_view();
+    AlikeSegments& alike = by_kind[{segment.part, segment.timer, segment.beside.fault, stage}];
     if (!alike.longest || segment.length() > alike.longest->length()) alike.longest = &segment;
     alike.count++;
     alike.total += segment.length();
@@ -92,8 +92,8 @@ nlohmann::ordered_json stored_waits(RunPaths& paths, std::span<const PathSegment
 void SlowestPaths::read_paths(RunPaths& paths) {
   value_ = nlohmann::ordered_json::object();
   for (const KindPaths& kind : paths.kinds()) {
-    if (kind.units.empty()) continue;
-    const EndedUnit& unit = *std::ranges::max_element(kind.units, {}, &EndedUnit::latency);
+    if (kind.all_units.empty()) continue;
+    const EndedUnit& unit = *std::ranges::max_element(kind.all_units, {}, &EndedUnit::latency);
     const std::vector<PathSegment> segments = paths.path(kind, unit);
     value_[kind.name] = {{"ended_ns", nanoseconds(unit.ended)},
                          {"steps", stored_steps(paths, segments)},

@@ -28,7 +28,7 @@ StepGraph::StepGraph(const StepLog& log) : log_(log), last_found_(log.agents.siz
 
 StepGraph::Origin StepGraph::find_origin(StepId id) {
   const LoggedStep& step = (*this)[id];
-  std::uint32_t& known = origins_[first_of_agent_[index(id.agent)] + id.position];
+  std::uint32_t& known = origins_[ordinal(id)];
 
   if (step.input == LoggedStep::Input::message) {
     if (known == kUnknown) {
@@ -38,8 +38,7 @@ StepGraph::Origin StepGraph::find_origin(StepId id) {
     return known == kNone ? Origin() : Origin{{AgentId{step.source}, known}};
   }
 
-  if (follows_stop(step)) return id.position > 0 ? Origin{{id.agent, id.position - 1}} : Origin();
-  if (step.input == LoggedStep::Input::request) return {};
+  if (follows_stop(step) || step.input == LoggedStep::Input::request) return {};
   if (known == kUnknown) known = find_start(id);
   if (known == kNone) return {};
   const LoggedStart& start = log_.agents[index(id.agent)].starts[known];

@@ -1,5 +1,4 @@
-// The parent of each logged step: the step that sent its message, last set its timer, or began its work. The parent of
-// a restart is its agent's previous step.
+// The parent of each logged step: the step that sent its message, last set its timer, or began its work.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +20,7 @@ inline bool follows_stop(const LoggedStep& step) {
 class StepGraph {
  public:
   struct Origin {
-    StepId parent;                       ///< A request and a start have none.
+    StepId parent;                       ///< A request, a start and a restart have none.
     const LoggedStart* start = nullptr;  ///< The setting of the timer or the beginning of the work, or null.
   };
 
@@ -29,6 +28,10 @@ class StepGraph {
   explicit StepGraph(const StepLog& log);
 
   const StepLog& log() const { return log_; }
+  /// The number of all steps.
+  std::size_t size() const { return origins_.size(); }
+  /// Gives each step its own number below size().
+  std::size_t ordinal(StepId id) const { return first_of_agent_[index(id.agent)] + id.position; }
   const LoggedStep& operator[](StepId id) const { return log_.agents[index(id.agent)].steps[id.position]; }
   [[gnu::always_inline]] const StepDetails& details(AgentId agent) const {
     const StepDetails* own = log_.agents[index(agent)].details.get();
@@ -38,7 +41,7 @@ class StepGraph {
   /// Each path is walked several times, and most of its steps have a message whose sender is known by then.
   [[gnu::always_inline]] Origin origin(StepId id) {
     const LoggedStep& step = (*this)[id];
-    const std::uint32_t known = origins_[first_of_agent_[index(id.agent)] + id.position];
+    const std::uint32_t known = origins_[ordinal(id)];
     if (step.input == LoggedStep::Input::message && known < kNone) return {{AgentId{step.source}, known}};
     return find_origin(id);
   }

@@ -10,6 +10,7 @@
 #include "core/groups/agent_options.hpp"
 #include "core/reconnections.hpp"
 #include "core/timer_names.hpp"
+#include "observers/ledgers/work_stages.hpp"
 
 namespace conclave {
 
@@ -46,6 +47,22 @@ std::string_view declared_name(const std::string& component, const Value* option
   return retry.name == key_name ? retry.option : std::string_view();
 }
 
+/// Returns the section of the options that belongs to an embedded component with this timer and its option, if any.
+std::string_view embedded_owner(const Value* options, std::uint32_t key_name, std::string_view name) {
+  if (!options || !options->is_map() || option_at_path(options, name)) return {};
+  for (const Value::Entry& section : options->entries) {
+    const TimerName* declared = find_timer_name(section.key, key_name);
+    if (declared && declared->name == name && duration_at_path(&section.value, name)) return section.key;
+  }
+  return {};
+}
+
+/// It allows for the drift of a clock.
+bool is_doubling_of(Duration length, Duration base) {
+  while (base > Duration::zero() && length / 3 > base / 2) length /= 2;
+  return std::chrono::abs(length - base) <= base / 100;
+}
+
 }  // namespace
 
 TimerCatalog::Role TimerCatalog::role_of(AgentId agent, const LoggedStart& start) {
@@ -55,7 +72,37 @@ TimerCatalog::Role TimerCatalog::role_of(AgentId agent, const LoggedStart& start
 
   const auto [known, is_new] = roles_[index(agent)].try_emplace({start.key.name, start.key.layer, label, repeats});
   if (is_new) known->second = find_role(agent, start, label, repeats);
-  return known->second;
+
+  Role role = known->second;
+  if (role.if_other_length != kNoTimer && !is_doubling_of(start.after, timers_[role.timer].value.value_or(start.after)))
+    role.timer = role.if_other_length;
+  return role;
+}
+
+bool TimerCatalog::is_tick(std::uint32_t timer, AgentId agent) {
+  constexpr std::uint64_t kRepetitionsLeast = 5, kRepeatedPercent = 90;
+  std::uint64_t settings = 0, repetitions = 0;
+  for (const LoggedStart& start : graph_.log().agents[index(agent)].starts) {
+    if (start.kind != LoggedStart::Kind::timer || role_of(agent, start).timer != timer) continue;
+    const LoggedStep& setter = graph_[{agent, start.step}];
+    settings++;
+    if (setter.input == LoggedStep::Input::timer && setter.key() == start.key) repetitions++;
+  }
+  return repetitions >= kRepetitionsLeast && 100 * repetitions >= kRepeatedPercent * settings;
+}
+
+bool TimerCatalog::mostly_expires(std::uint32_t timer, AgentId agent) {
+  const AgentSteps& own = graph_.log().agents[index(agent)];
+  std::uint64_t settings = 0, expiries = 0;
+  for (const LoggedStart& start : own.starts)
+    if (start.kind == LoggedStart::Kind::timer && role_of(agent, start).timer == timer) settings++;
+
+  for (std::uint32_t i = 0; i < own.steps.size(); i++) {
+    const LoggedStart* start =
+        own.steps[i].input == LoggedStep::Input::timer ? graph_.origin({agent, i}).start : nullptr;
+    if (start && role_of(agent, *start).timer == timer) expiries++;
+  }
+  return 2 * expiries > settings;
 }
 
 std::uint32_t TimerCatalog::label_of(AgentId agent, TimerKey key) {
@@ -95,15 +142,27 @@ TimerCatalog::Role TimerCatalog::find_role(AgentId agent, const LoggedStart& sta
   KnownTimer timer{.length = start.after, .is_named = !name.empty(), .group = &group, .component = component};
   if (name.empty()) {
     timer.name = fmt::format("{}.timer_{}", component, start.key.name);
-  } else {
-    // A place in the code, such as `node.py:12`, needs no component before it.
-    const bool is_place = label != kNoLabel && name.find(".py:") != name.npos;
-    timer.name = is_place ? std::string(name) : fmt::format("{}.{}", component, name);
-    timer.value = duration_at_path(options, name);
-    timer.retransmits = name == traits_of(ProtocolKind::kName, component).retry_timer.option;
-    if (timer.value) timer.option = of_agents.path(agent, component, name);
+    return {.timer = add(std::move(timer))};
   }
-  return {.timer = add(std::move(timer))};
+
+  Role role;
+  const std::string_view embedded = embedded_owner(options, start.key.name, name);
+  const TimerMeaning* meaning = find_timer_meaning(embedded.empty() ? std::string_view(component) : embedded, name);
+  timer.is_service = meaning && meaning->is_service;
+  if (meaning && !meaning->if_other_length.empty()) {
+    timer.name = fmt::format("{}.{}", component, meaning->if_other_length);
+    role.if_other_length = add(timer);
+  }
+
+  // A place in the code, such as `node.py:12`, needs no component before it.
+  const bool is_place = label != kNoLabel && name.find(".py:") != name.npos;
+  const std::string path = embedded.empty() ? std::string(name) : fmt::format("{}.{}", embedded, name);
+  timer.name = is_place ? path : fmt::format("{}.{}", component, path);
+  timer.value = duration_at_path(options, path);
+  timer.retransmits = name == traits_of(ProtocolKind::kName, component).retry_timer.option;
+  if (timer.value) timer.option = of_agents.path(agent, component, path);
+  role.timer = add(std::move(timer));
+  return role;
 }
 
 std::uint32_t TimerCatalog::add(KnownTimer timer) {

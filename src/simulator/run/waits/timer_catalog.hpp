@@ -23,6 +23,7 @@ struct KnownTimer {
   Duration length{};              ///< The length of the first such timer that was looked up.
   bool is_named = true;           ///< Otherwise `name` has only the number from the timer's key.
   bool retransmits = false;       ///< The traits of its protocol name it as the timer for retries.
+  bool is_service = false;        ///< It simulates the work itself (TimerMeaning).
   const Group* group = nullptr;
   std::string component;
 };
@@ -33,6 +34,8 @@ class TimerCatalog {
     WaitPart part = WaitPart::timer;
     std::uint32_t timer = kNoTimer;       ///< It is set if the part is `timer`.
     std::uint32_t fault = kNoFaultEntry;  ///< The entry of the behaviour whose timer it is.
+    /// If it is set, it replaces `timer` for a length that the option does not explain (TimerMeaning).
+    std::uint32_t if_other_length = kNoTimer;
   };
 
   /// Borrows all three. The estimate has the derived options.
@@ -43,6 +46,11 @@ class TimerCatalog {
   Role role_of(AgentId agent, const LoggedStart& start);
   const KnownTimer& operator[](std::uint32_t timer) const { return timers_[timer]; }
   std::size_t size() const { return timers_.size(); }
+
+  /// True if the agent hardly ever cancels or postpones this timer, and mostly sets it when it expires.
+  bool is_tick(std::uint32_t timer, AgentId agent);
+  /// True if most of the agent's settings of this timer expire, whereas a timeout is usually cancelled or set again.
+  bool mostly_expires(std::uint32_t timer, AgentId agent);
 
  private:
   static constexpr std::uint32_t kNoLabel = UINT32_MAX;

@@ -32,9 +32,9 @@ std::vector<Time> returns_of_agents(const RunFacts& facts) {
   return returns;
 }
 
-bool can_be_timers_cost(const RunPaths& paths, const WaitItem& item) {
-  return item.part == WaitPart::timer && item.beside && item.beside.what != Circumstance::What::cut &&
-         !paths.timer(item.timer).option.empty();
+bool can_be_timers_cost(const RunPaths& paths, const PathSegment& segment) {
+  return segment.part == WaitPart::timer && segment.until > paths.first_fault() &&
+         segment.beside.what != Circumstance::What::cut && !paths.timer(segment.timer).option.empty();
 }
 
 /// A wait that is counted in heartbeats lasts as long however short they are, unless they carry the retransmissions.
@@ -56,7 +56,7 @@ bool is_cost_of_absent_leaders(const TimerStalls& found, const NetworkEstimate& 
 void TimerStallCounter::add_path(const EndedUnit& unit, std::span<const PathSegment> segments) {
   latency_s_ += seconds(unit.latency());
   for (const PathSegment& segment : segments) {
-    if (!can_be_timers_cost(paths_, {segment.part, segment.timer, segment.beside})) continue;
+    if (!can_be_timers_cost(paths_, segment)) continue;
     if (is_open_at_return(unit)) return;
 
     Waits& waits = by_timer_[segment.timer];
@@ -65,6 +65,7 @@ void TimerStallCounter::add_path(const EndedUnit& unit, std::span<const PathSegm
     waits.longest = std::max(waits.longest, waits.of_last_unit);
     waits.total_s += seconds(segment.length());
     waits.some_agent = segment.step.agent;
+    waits.has_fault_beside = waits.has_fault_beside || segment.beside;
     waits.periods.add({segment.from, segment.until});
   }
 }
@@ -80,7 +81,8 @@ std::vector<TimerStalls> TimerStallCounter::conclude(const KindPaths& kind) {
 
   std::vector<TimerStalls> found;
   for (auto& [timer, waits] : by_timer_)
-    if (!only_measures_time(paths_, timer, waits.some_agent))
+    if ((waits.has_fault_beside || !paths_.mostly_expires(timer, waits.some_agent)) &&
+        !only_measures_time(paths_, timer, waits.some_agent))
       found.push_back({&kind, paths_.timer(timer), waits.periods.count(), waits.longest, waits.total_s / latency_s_});
   std::ranges::stable_sort(found, std::greater(), &TimerStalls::latency_share);
   return found;

@@ -1,5 +1,6 @@
 // The timers for which work has waited while a fault acted, for the notes `costly_timer` and `long_timer`.
 //
+// A timer counts if a fault stands beside it, or if it is a timeout that has expired after the run's first fault.
 // A wait counts only if a shorter timer could have ended it. That is not known if a partition stood beside it, or if a
 // stopped agent came back while its unit was open, because the unit may have needed that agent.
 //
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
+#include "simulator/run/waits/open_periods.hpp"
 #include "simulator/run/waits/run_paths.hpp"
 
 namespace conclave {
@@ -46,6 +48,7 @@ class TimerStallCounter {
     Duration of_last_unit{};
     Duration longest{};
     AgentId some_agent = kNobody;
+    bool has_fault_beside = false;
   };
 
   bool is_open_at_return(const EndedUnit& unit);

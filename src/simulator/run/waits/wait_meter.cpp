@@ -18,6 +18,7 @@ std::unique_ptr<WaitMeter> WaitMeter::subscribe(const ResultDetail& detail, cons
 
   auto meter = std::make_unique<WaitMeter>();
   meter->readers_ = readers;
+  meter->trackers_ = make_stage_trackers(facts.roster);
   if (!is_asked) meter->limit_steps(facts, options);
 
   options.observers.push_back(meter.get());
@@ -41,7 +42,15 @@ void WaitMeter::limit_steps(const RunFacts& facts, RunOptions& options) {
 }
 
 bool WaitMeter::reads_record(const RecordType& kind) const {
-  return is_kind_among<FaultInjected>(kind) || WorkEndLog::reads_record(kind);
+  return is_kind_among<FaultInjected>(kind) || WorkEndLog::reads_record(kind) ||
+         std::ranges::any_of(trackers_, [&](const auto& tracker) { return tracker->reads_record(kind); });
+}
+
+std::span<StageTracker* const> WaitMeter::readers_of(const RecordType& type) {
+  const auto [known, is_new] = trackers_by_tag_.try_emplace(type.tag);
+  for (std::size_t i = 0; is_new && i < trackers_.size(); i++)
+    if (trackers_[i]->reads_record(type)) known->second.push_back(trackers_[i].get());
+  return known->second;
 }
 
 void WaitMeter::observe(const Event& event) {
@@ -50,6 +59,7 @@ void WaitMeter::observe(const Event& event) {
     losses_.observe(event);
   } else if (event.kind == EventKind::emitted) {
     ends_.observe(event);
+    for (StageTracker* tracker : readers_of(*event.record->type)) tracker->observe(event);
   }
 }
 
@@ -59,7 +69,7 @@ std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenari
   if (steps_.is_dropped || (forecast_ && forecast_->is_too_fast(steps_))) return waits;
 
   ends_.close();
-  paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_);
+  paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_, trackers_);
   std::vector<TimerStallCounter> stalls;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     if (entry.account->kind().role == WorkRole::auxiliary) continue;

@@ -1,8 +1,11 @@
-// Collects during a run what its critical paths need: the engine's steps, the ends of units, and the lost messages.
+// Collects during a run what its critical paths need: the engine's steps, the stages of units, and the lost messages.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "core/results/result_detail.hpp"
@@ -31,12 +34,15 @@ class WaitMeter final : public Observer {
                                                 const WorkLedger& ledger);
 
  private:
+  std::span<StageTracker* const> readers_of(const RecordType& type);
   void limit_steps(const RunFacts& facts, RunOptions& options);
 
   StepLog steps_;
   std::optional<StepForecast> forecast_;  ///< It is empty if the steps have no limit.
   WorkEndLog ends_;
   LossLog losses_;
+  std::vector<std::unique_ptr<StageTracker>> trackers_;
+  std::map<std::uint32_t, std::vector<StageTracker*>> trackers_by_tag_;  ///< The key is the tag of a kind of record.
   std::vector<PathReader*> readers_;
   std::unique_ptr<RunPaths> paths_;
 };

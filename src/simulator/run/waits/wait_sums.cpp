@@ -11,8 +11,11 @@ void WaitSums::add_path(std::span<const PathSegment> segments) {
   walked_++;
   for (const PathSegment& segment : segments) {
     parts_[static_cast<std::size_t>(segment.part)] += segment.length().count();
-    if (segment.timer != kNoTimer || segment.beside)
+    if (is_told_by_stage(segment.part)) {
+      items_[{segment.part, segment.timer, segment.beside, segment.waits_for}] += segment.length().count();
+    } else if (segment.timer != kNoTimer || segment.beside) {
       items_[{segment.part, segment.timer, segment.beside}] += segment.length().count();
+    }
   }
 }
 

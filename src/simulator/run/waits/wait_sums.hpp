@@ -10,11 +10,12 @@
 
 namespace conclave {
 
-/// A share of a part that belongs to one timer, or that has a fault beside it.
+/// A share of a part that belongs to one timer or one stage, or that has a fault beside it.
 struct WaitItem {
   WaitPart part{};
   std::uint32_t timer = kNoTimer;
   Circumstance beside{};
+  std::string_view waits_for{};  ///< It is empty unless is_told_by_stage().
 
   auto operator<=>(const WaitItem&) const = default;
 };

@@ -26,8 +26,8 @@ using ItemTimes = std::array<std::int64_t, 3>;
 /// The lists of faults have at most so many entries, because every agent of a large group can fail.
 constexpr std::size_t kListedCircumstancesMax = 20;
 
-constexpr std::array<std::string_view, 9> kCircumstanceNames{"",           "down", "paused", "slow_steps", "slow_disk",
-                                                             "misbehaved", "lost", "cut",    "delayed"};
+constexpr std::array<std::string_view, 8> kCircumstanceNames{"",          "down", "paused", "slow_steps",
+                                                             "slow_disk", "lost", "cut",    "delayed"};
 
 void add_item_times(const ItemTimes& times, ItemTimes& sum) {
   for (std::size_t i = 0; i < sum.size(); i++) sum[i] += times[i];
@@ -53,7 +53,7 @@ void put_circumstances(const RunPaths& paths, const std::map<WaitItem, ItemTimes
     if (list.size() == kListedCircumstancesMax) break;
     const auto& [what, agent, fault] = item.beside;
     WaitsJson entry = WaitsJson::object();
-    if (item.part != WaitPart::timer) entry["part"] = name_of(item.part);
+    if (item.part != WaitPart::timer && item.part != WaitPart::waiting) entry["part"] = name_of(item.part);
     entry["position"] = fault == kNoFaultEntry ? WaitsJson() : WaitsJson(fault);
     entry["what"] = kCircumstanceNames[static_cast<std::size_t>(what)];
     entry["agent"] = agent == kNobody ? WaitsJson() : WaitsJson(paths.scenario().roster.name(agent));
@@ -62,6 +62,43 @@ void put_circumstances(const RunPaths& paths, const std::map<WaitItem, ItemTimes
     list.push_back(std::move(entry));
   }
   put_list(object, key, std::move(list), items.size());
+}
+
+WaitsJson waiting_value(const RunPaths& paths, const std::map<WaitItem, ItemTimes>& items,
+                        const KeyedBreakdowns& breakdowns) {
+  using Reason = std::pair<std::string_view, std::uint32_t>;
+  std::map<Reason, ItemTimes> totals;
+  std::map<Reason, std::map<WaitItem, ItemTimes>> with_faults;
+  for (const auto& [item, times] : items) {
+    if (item.part != WaitPart::waiting) continue;
+    add_item_times(times, totals[{item.waits_for, item.timer}]);
+    if (item.beside) with_faults[{item.waits_for, item.timer}][item] = times;
+  }
+
+  WaitsJson list = WaitsJson::array();
+  for (const auto& [reason, times] : longest_first(totals)) {
+    const auto& [waits_for, timer] = reason;
+    WaitsJson entry{{"waits_for", waits_for.empty() ? WaitsJson() : WaitsJson(waits_for)},
+                    {"ended_by", timer == kNoTimer ? WaitsJson() : WaitsJson(paths.timer(timer).name)}};
+    put_item_times(times, breakdowns, entry);
+    put_circumstances(paths, with_faults[reason], breakdowns, "faults", entry);
+    list.push_back(std::move(entry));
+  }
+  return list;
+}
+
+WaitsJson earlier_work_value(const std::map<WaitItem, ItemTimes>& items, const KeyedBreakdowns& breakdowns) {
+  std::map<std::string_view, ItemTimes> totals;
+  for (const auto& [item, times] : items)
+    if (item.part == WaitPart::earlier_work) add_item_times(times, totals[item.waits_for]);
+
+  WaitsJson list = WaitsJson::array();
+  for (const auto& [waits_for, times] : longest_first(totals)) {
+    WaitsJson entry{{"waits_for", waits_for.empty() ? WaitsJson() : WaitsJson(waits_for)}};
+    put_item_times(times, breakdowns, entry);
+    list.push_back(std::move(entry));
+  }
+  return list;
 }
 
 WaitsJson timers_value(const RunPaths& paths, const std::map<WaitItem, ItemTimes>& items,
@@ -114,9 +151,12 @@ void put_breakdowns(const RunPaths& paths, const KeyedBreakdowns& breakdowns, Wa
   }
 
   object["timers"] = timers_value(paths, items, breakdowns);
+  object["waiting"] = waiting_value(paths, items, breakdowns);
+  object["earlier_work"] = earlier_work_value(items, breakdowns);
   object["faults"] = delaying_faults_value(paths, items, breakdowns);
   std::erase_if(items, [](const auto& entry) {
-    return entry.first.part == WaitPart::timer || entry.first.part == WaitPart::fault_delay;
+    const WaitPart part = entry.first.part;
+    return part == WaitPart::timer || part == WaitPart::fault_delay || is_told_by_stage(part);
   });
   put_circumstances(paths, items, breakdowns, "circumstances", object);
 }
@@ -134,6 +174,7 @@ std::string fault_name_at(const Scenario& scenario, std::uint32_t entry) {
 
 nlohmann::ordered_json waits_value(const RunPaths& paths, const KindPaths& kind) {
   WaitsJson object{{"units", kind.units.size()}, {"without_path", kind.without_path}, {"walked", kind.mean.walked}};
+  if (kind.from > kStartOfRun) object["from_ns"] = nanoseconds(kind.from);
   put_breakdowns(paths, {{"mean_ns", &kind.mean}, {"median_ns", &kind.median}, {"slowest_ns", &kind.slowest}}, object);
   return object;
 }
@@ -142,6 +183,13 @@ nlohmann::ordered_json waits_value(const RunPaths& paths, const WaitBreakdown& b
   WaitsJson object{{"units", breakdown.units}, {"walked", breakdown.walked}};
   put_breakdowns(paths, {{"mean_ns", &breakdown}}, object);
   return object;
+}
+
+std::string waiting_text(const nlohmann::ordered_json& entry) {
+  const WaitsJson &stage = entry.at("waits_for"), &timer = entry.at("ended_by");
+  std::string text = stage.is_null() ? "" : "for " + stage.get<std::string>();
+  if (!timer.is_null()) text += fmt::format("{}(ended by {})", text.empty() ? "" : " ", timer.get<std::string>());
+  return text;
 }
 
 std::string circumstance_text(const RunPaths& paths, const Circumstance& circumstance) {
@@ -154,8 +202,6 @@ std::string circumstance_text(const RunPaths& paths, const Circumstance& circums
     case Circumstance::What::paused: return agent + " was paused";
     case Circumstance::What::slow: return agent + " was slow";
     case Circumstance::What::slow_disk: return fmt::format("the disk of {} was slow or stalled", agent);
-    case Circumstance::What::misbehaved:
-      return name.empty() ? agent + " misbehaved" : fmt::format("{} ran `{}`", agent, name);
     case Circumstance::What::lost: return "messages were lost";
     case Circumstance::What::cut: return "agents were cut off";
     case Circumstance::What::delayed: return fmt::format("{} delayed messages", fault.empty() ? "a fault" : fault);

@@ -16,6 +16,10 @@ nlohmann::ordered_json waits_value(const RunPaths& paths, const WaitBreakdown& b
 /// Returns the name of the behaviour or link rule of an entry of `faults`, or an empty text.
 std::string fault_name_at(const Scenario& scenario, std::uint32_t entry);
 
+/// Returns the words after "waiting" for an entry of that list, such as "for its arrival (ended by pull.round)". They
+/// are empty if neither is known.
+std::string waiting_text(const nlohmann::ordered_json& entry);
+
 /// Returns a clause such as "replica[0] was down", which can follow "while". Requires a circumstance.
 std::string circumstance_text(const RunPaths& paths, const Circumstance& circumstance);
 

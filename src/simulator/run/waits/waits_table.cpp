@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/text/wording.hpp"
@@ -65,7 +66,7 @@ void add_item_rows(const nlohmann::ordered_json& waits, const std::string& part,
   };
   const auto add_circumstances = [&](const std::string& indent, const nlohmann::ordered_json& object, const char* key) {
     for (const auto& entry : object.at(key))
-      if (entry.value("part", "timer") == part) add(indent + "while " + entry.at("text").get<std::string>(), entry);
+      if (entry.value("part", part) == part) add(indent + "while " + entry.at("text").get<std::string>(), entry);
   };
 
   if (part == name_of(WaitPart::fault_delay)) {
@@ -82,6 +83,15 @@ void add_item_rows(const nlohmann::ordered_json& waits, const std::string& part,
       add("  " + name, timer);
       add_circumstances("    ", timer, "faults");
     }
+  } else if (part == name_of(WaitPart::waiting)) {
+    for (const auto& entry : waits.at("waiting")) {
+      const std::string words = waiting_text(entry);
+      add("  " + (words.empty() ? "for something that no event names" : words), entry);
+      add_circumstances("    ", entry, "faults");
+    }
+  } else if (part == name_of(WaitPart::earlier_work)) {
+    for (const auto& entry : waits.value("earlier_work", nlohmann::ordered_json::array()))
+      if (!entry.at("waits_for").is_null()) add("  in the wait for " + entry.at("waits_for").get<std::string>(), entry);
   } else {
     add_circumstances("  ", waits, "circumstances");
   }
@@ -92,6 +102,7 @@ std::string waits_heading(const std::string& kind, const nlohmann::ordered_json&
   const auto count = [&](const char* key) { return waits.at(key).get<std::uint64_t>(); };
   std::string text = fmt::format("{}: {} with a path", kind_in_words(kind), count("units"));
   if (count("without_path") > 0) text += fmt::format(", and {} without one", count("without_path"));
+  if (waits.contains("from_ns")) text += ", after the warm-up";
   if (count("walked") < count("units")) text += fmt::format("; the parts come from a sample of {}", count("walked"));
   return text + '\n';
 }
@@ -159,7 +170,7 @@ void add_rankings(RunPaths& paths, const KindPaths& kind, WaitRows& rows) {
 
 /// Segments are alike if they differ only in their times and agents.
 auto likeness_of(const RunPaths& paths, const PathSegment& segment) {
-  return std::tuple(segment.part, segment.timer, segment.beside, paths.step(segment.step).type);
+  return std::tuple(segment.part, segment.timer, segment.beside, segment.waits_for, paths.step(segment.step).type);
 }
 
 struct Fold {
@@ -185,7 +196,8 @@ std::string segment_detail(const RunPaths& paths, const PathSegment& segment) {
   if (segment.timer != kNoTimer) {
     const KnownTimer& timer = paths.timer(segment.timer);
     text = timer.is_named ? timer.name : fmt::format("{} ({})", timer.name, rounded(timer.length));
-  } else if (step.type) {
+    if (segment.part == WaitPart::waiting) text.insert(0, "ended by ");
+  } else if (step.type && segment.part != WaitPart::waiting) {
     text = fmt::format("{} from {}", step.type->name, paths.scenario().roster.name(AgentId{step.source}));
   }
   if (!segment.beside) return text;
@@ -227,6 +239,7 @@ std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& 
   const Roster& roster = paths.scenario().roster;
   const std::vector<PathSegment> segments = paths.path(kind, unit);
   WaitRows rows{{"after", "takes", "part", "at", ""}};
+  std::string_view stage;
   for (std::span<const PathSegment> rest = segments; !rest.empty();) {
     const Fold fold = longest_fold(paths, rest);
     if (fold.rounds > 1)
@@ -235,6 +248,9 @@ std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& 
                                   counted(fold.rounds, "time"))});
 
     for (std::size_t i = 0; i < fold.segments; i++) {
+      if (std::exchange(stage, rest[i].waits_for) != rest[i].waits_for && !stage.empty())
+        rows.push_back({fmt::format("it waits for {}:", stage)});
+
       Duration takes{};
       for (std::size_t round = 0; round < fold.rounds; round++) takes += rest[round * fold.segments + i].length();
       const Duration after = rest[i].from - unit.offered;

@@ -9,7 +9,7 @@
 
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
-#include "simulator/run/waits/path_segment.hpp"
+#include "simulator/run/waits/waits_json.hpp"
 
 namespace conclave {
 
@@ -38,7 +38,7 @@ constexpr std::array<PartWords, kWaitPartNames.size()> kPartWords{{
     {"disk", "waited for disks"},
     {"execution", "waited for the execution of blocks"},
     {"", "waited for"},
-    {"later work", "waited for later work"},
+    {"waiting", "was waiting"},
     {"earlier work", "waited behind earlier work"},
 }};
 
@@ -65,9 +65,13 @@ struct WaitColumn {
     return Duration(entry.at(key).get<std::int64_t>() - (minus ? entry.at(minus).get<std::int64_t>() : 0));
   }
   Duration of_part(const WaitsObject& waits, std::string_view part) const {
-    const std::string name(part);
-    constexpr std::int64_t kAbsent = 0;  // Stored results lack the parts that later releases have added.
-    return Duration(waits.at(key).value(name, kAbsent) - (minus ? waits.at(minus).value(name, kAbsent) : 0));
+    const auto time_under = [&](const char* division) {
+      // Stored results lack the parts that later releases have added.
+      for (const auto& stored : waits.at(division).items())
+        if (current_part_name(stored.key()) == part) return Duration(stored.value().get<std::int64_t>());
+      return Duration::zero();
+    };
+    return time_under(key) - (minus ? time_under(minus) : Duration());
   }
   Duration total(const WaitsObject& waits) const {
     Duration sum{};
@@ -80,7 +84,9 @@ struct WaitColumn {
 /// with the most time.
 std::string main_circumstance(const WaitsObject& list, std::string_view part, const WaitColumn& column,
                               Duration whole) {
-  const auto is_of_part = [&](const WaitsObject& entry) { return entry.value("part", std::string(part)) == part; };
+  const auto is_of_part = [&](const WaitsObject& entry) {
+    return current_part_name(entry.value("part", std::string(part))) == part;
+  };
   const WaitsObject* largest = nullptr;
   for (const WaitsObject& entry : list)
     if (is_of_part(entry) && (!largest || column.of(entry) > column.of(*largest))) largest = &entry;
@@ -111,6 +117,19 @@ WaitShare share_of_timer(const WaitsObject& timer, const WaitColumn& column) {
   return share;
 }
 
+WaitShare share_of_waiting(const WaitsObject& entry, const WaitColumn& column) {
+  const std::string words = waiting_text(entry);
+  const Duration time = column.of(entry);
+  return {static_cast<std::size_t>(WaitPart::waiting), words, words, time,
+          main_circumstance(entry.at("faults"), name_of(WaitPart::waiting), column, time)};
+}
+
+WaitShare share_of_earlier_work(const WaitsObject& entry, const WaitColumn& column) {
+  const WaitsObject& stage = entry.at("waits_for");
+  const std::string words = stage.is_null() ? "" : fmt::format("(in the wait for {})", stage.get<std::string>());
+  return {static_cast<std::size_t>(WaitPart::earlier_work), words, words, column.of(entry)};
+}
+
 WaitShare share_of_fault(const WaitsObject& fault, const WaitColumn& column) {
   const std::string name = fault.at("position").is_null()
                                ? "a fault"
@@ -125,11 +144,16 @@ std::vector<WaitShare> largest_shares(const WaitsObject& waits, const WaitColumn
   for (std::size_t part = 0; part < kWaitPartNames.size(); part++) {
     const std::string_view name = kWaitPartNames[part];
     if (name == name_of(WaitPart::timer) || name == name_of(WaitPart::fault_delay)) continue;
+    if (is_told_by_stage(static_cast<WaitPart>(part)) && waits.contains(name)) continue;
     const Duration time = column.of_part(waits, name);
     shares.push_back(
         {.part = part, .time = time, .circumstance = main_circumstance(waits.at("circumstances"), name, column, time)});
   }
   for (const WaitsObject& timer : waits.at("timers")) shares.push_back(share_of_timer(timer, column));
+  for (const WaitsObject& entry : waits.value("waiting", WaitsObject::array()))
+    shares.push_back(share_of_waiting(entry, column));
+  for (const WaitsObject& entry : waits.value("earlier_work", WaitsObject::array()))
+    shares.push_back(share_of_earlier_work(entry, column));
   for (const WaitsObject& fault : waits.at("faults")) shares.push_back(share_of_fault(fault, column));
 
   std::ranges::stable_sort(shares, std::greater(), &WaitShare::time);

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -54,7 +55,6 @@ class ContractTelling {
     }
     if (!has_failure) return;
 
-    found_.auctioneers.insert(trace_.rows()[award].agent);
     for (const std::size_t at : std::set{first_award, award}) found_.steps.push_back({at, sentence(at), {}});
   }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
 #include <vector>
 
 #include "tools/report/explanations/explanation.hpp"
@@ -14,7 +13,6 @@ namespace conclave {
 struct FailedContracts {
   /// For each task, these are its first award, the end of each failed contract, a further auction, and its last award.
   std::vector<ExplanationStep> steps;
-  std::set<std::uint32_t> auctioneers;
 
   struct Breach {
     std::uint32_t bidder = 0;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -52,15 +51,19 @@ std::string wait_words(const PathWait& wait, const std::string& waiting_agent) {
     case WaitPart::disk: return fmt::format("for the disk of {}", waiting_agent);
     case WaitPart::execution: return fmt::format("for {} to execute blocks", waiting_agent);
     case WaitPart::timer: return fmt::format("for the timer `{}`", wait.timer);
-    case WaitPart::later_work: return "for later work to be offered";
-    case WaitPart::earlier_work: return "behind earlier work";
+    case WaitPart::waiting:
+      return fmt::format("for {}{}", wait.waits_for.empty() ? "something that no event names" : wait.waits_for,
+                         wait.timer.empty() ? "" : fmt::format(", until the timer `{}` expires", wait.timer));
+    case WaitPart::earlier_work:
+      return wait.waits_for.empty() ? "behind earlier work"
+                                    : fmt::format("for {}, behind earlier work", wait.waits_for);
   }
   return {};
 }
 
 /// A timer expires whether or not a fault is its reason, so only the other parts are faults themselves.
 bool is_expiry(const PathWait& wait) {
-  return wait.part == WaitPart::timer || wait.part == WaitPart::later_work;
+  return wait.part == WaitPart::timer || wait.part == WaitPart::waiting;
 }
 
 class PathTelling {
@@ -77,21 +80,17 @@ class PathTelling {
   void add_contracts(FailedContracts contracts) {
     for (ExplanationStep& step : contracts.steps) add_step(std::move(step));
     for (const auto& [bidder, awarded_ns, ended_ns] : contracts.breaches) mark_downtime(bidder, awarded_ns, ended_ns);
-    auctioneers_ = std::move(contracts.auctioneers);
   }
 
-  /// Borrows the path. Requires that the contracts have been added.
+  /// Borrows the path.
   void add_path(const UnitPath& path) {
     path_ = &path;
-    for (PathWait wait : path.waits) {
-      // The contracts name the very bidders for which an auctioneer has waited, whereas a circumstance is an estimate.
-      if (is_expiry(wait) && auctioneers_.contains(rows_[wait.input].agent)) wait.circumstance.clear();
+    for (const PathWait& wait : path.waits) {
       story_.steps.push_back(step_of(wait));
-      if (!wait.circumstance.empty()) {
-        mark_faults_of(wait);
-      } else if (is_expiry(wait) && !sells_tasks()) {
-        mark_own_losses();
-      }
+      if (wait.faulty_agent && (is_expiry(wait) || wait.part == WaitPart::stopped))
+        mark_downtime(*wait.faulty_agent, wait.from_ns, wait.until_ns);
+      if (is_expiry(wait) && !wait.circumstance.empty()) mark_stopped_attempt(wait);
+      if (is_expiry(wait) && !sells_tasks()) mark_own_losses();
       if (!transit_words(wait.part).empty()) add_arrow(wait.input);
     }
 
@@ -102,7 +101,20 @@ class PathTelling {
   }
 
   /// Marks the losses of the unit's messages to and from its owner.
-  void mark_own_losses() { mark_losses({}, unit_.unit().owner, trace_.end_ns()); }
+  void mark_own_losses() {
+    const TracedUnit& unit = unit_.unit();
+    // A job leads to the messages of all its tasks, of which most are not on its path.
+    const bool is_job = unit.path->thing == "job";
+    const std::uint32_t end = unit.receiver.value_or(unit.owner);
+    for (std::size_t i = unit_.reached().front().row; i < relevance_.size(); i++) {
+      if (rows_[i].kind != EventKind::dropped) continue;
+      const CausalTraceRow row = rows_[i];
+      const bool is_own = (!is_job && unit_.led_to(i)) || is_sent_on_path(row);
+      if (!is_own || (row.agent != end && row.peer != end)) continue;
+      relevance_[i] = Relevance::direct;
+      if (row.ignored()) mark_downtime(row.agent, row.time_ns, row.time_ns);
+    }
+  }
 
   /// Adds a step for each kind of the marked faults.
   void add_faults() {
@@ -176,78 +188,20 @@ class PathTelling {
     }
   }
 
-  /// Marks the events of the fault that stands beside a wait.
-  void mark_faults_of(const PathWait& wait) {
-    if (wait.part == WaitPart::stopped && wait.faulty_agent)
-      mark_downtime(*wait.faulty_agent, wait.from_ns, wait.until_ns);
-    if (!is_expiry(wait)) return;
-
-    const std::uint32_t waiting = rows_[wait.input].agent;
-    mark_losses(wait.origin == CausalTrace::kNone ? std::vector<char>() : attempt_of(wait.origin), waiting,
-                wait.until_ns);
-
-    // The estimate falls back on any agent that had a fault at that time, which may have nothing to do with the timer.
-    if (!wait.faulty_agent || !have_met(waiting, *wait.faulty_agent, wait.input)) return;
-    const std::int64_t offered_ns = rows_[unit_.reached().front().row].time_ns;
-    if (!mark_downtime(*wait.faulty_agent, offered_ns, wait.until_ns)) mark_last_report(*wait.faulty_agent, wait.input);
+  /// Marks the losses of the messages that were sent with the timer of a wait, if a fault of the network stands beside
+  /// it.
+  void mark_stopped_attempt(const PathWait& wait) {
+    if (wait.faulty_agent || wait.origin == CausalTrace::kNone) return;
+    for (std::size_t i = wait.origin; i < relevance_.size(); i++)
+      if (rows_[i].kind == EventKind::dropped && rows_[rows_[i].cause].cause == wait.origin)
+        relevance_[i] = Relevance::direct;
   }
 
-  /// Marks the rows that the step with this input has led to, without a timer in between.
-  std::vector<char> attempt_of(std::size_t input) const {
-    std::vector<char> led(relevance_.size());
-    for (std::size_t i = input; i < led.size(); i++)
-      led[i] = static_cast<char>(i == input || (rows_[i].cause < i && led[rows_[i].cause] != 0));
-    return led;
-  }
-
-  /// Marks the lost messages of the unit or of an `attempt`, which may be empty. One of their ends must be the agent
-  /// `waiting` or the unit's owner. Also marks the crashes of their receivers.
-  void mark_losses(const std::vector<char>& attempt, std::uint32_t waiting, std::int64_t until_ns) {
-    const TracedUnit& unit = unit_.unit();
-    // A job leads to the messages of all its tasks, of which most are not on its path.
-    const bool is_job = unit.path->thing == "job";
-    for (std::size_t i = unit_.reached().front().row; i < relevance_.size() && rows_[i].time_ns <= until_ns; i++) {
-      if (rows_[i].kind != EventKind::dropped) continue;
-      const CausalTraceRow row = rows_[i];
-      const auto involves = [&](std::uint32_t end) { return row.agent == end || row.peer == end; };
-      const bool is_own = (!attempt.empty() && attempt[i] != 0) || (!is_job && unit_.led_to(i)) || is_sent_on_path(row);
-      const bool is_near = unit.receiver ? involves(*unit.receiver) : involves(waiting) || involves(unit.owner);
-      if (!is_own || !is_near) continue;
-      relevance_[i] = Relevance::direct;
-      if (row.ignored()) mark_downtime(row.agent, row.time_ns, row.time_ns);
-    }
-  }
-
-  /// Whether the two agents are the same, or a message between them has arrived before the row.
-  bool have_met(std::uint32_t one, std::uint32_t other, std::size_t before) const {
-    for (std::size_t i = before; one != other && i-- > 0;) {
-      const CausalTraceRow row = rows_[i];
-      if (row.arrival() && ((row.agent == one && row.peer == other) || (row.agent == other && row.peer == one)))
-        return true;
-    }
-    return one == other;
-  }
-
-  /// Marks the beginnings of the agent's downtimes in a period, and returns whether there are any.
-  bool mark_downtime(std::uint32_t stopped, std::int64_t from_ns, std::int64_t until_ns) {
-    bool is_found = false;
-    for (const DownPeriod& down : down_) {
-      if (down.agent != stopped || down.from_ns > until_ns || down.until_ns <= from_ns) continue;
-      if (down.row < relevance_.size()) relevance_[down.row] = Relevance::direct;
-      is_found = true;
-    }
-    return is_found;
-  }
-
-  /// Marks the last action that a behaviour of the agent has reported before the row.
-  void mark_last_report(std::uint32_t faulty, std::size_t before) {
-    for (std::size_t i = std::min(before, relevance_.size()); i-- > 0;) {
-      const CausalTraceRow row = rows_[i];
-      if (row.agent != faulty || row.kind != EventKind::emitted || trace_.subject(row) != FaultInjected::kName)
-        continue;
-      relevance_[i] = Relevance::direct;
-      return;
-    }
+  /// Marks the beginnings of the agent's downtimes in a period.
+  void mark_downtime(std::uint32_t stopped, std::int64_t from_ns, std::int64_t until_ns) {
+    for (const DownPeriod& down : down_)
+      if (down.agent == stopped && down.from_ns <= until_ns && down.until_ns > from_ns && down.row < relevance_.size())
+        relevance_[down.row] = Relevance::direct;
   }
 
   const CausalTrace& trace_;
@@ -256,7 +210,6 @@ class PathTelling {
   const UnitProgress& unit_;
   const std::vector<DownPeriod> down_;
   std::vector<Relevance> relevance_;  ///< It has an element for each row up to the unit's end.
-  std::set<std::uint32_t> auctioneers_;
   const UnitPath* path_ = nullptr;
   Explanation& story_;
 };

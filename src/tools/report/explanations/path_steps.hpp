@@ -1,7 +1,7 @@
 // Explains where the time of a unit that has ended went, by its critical path.
 //
-// A fault is shown only if it lies on that path, or if it has met a message, a peer or a contract of a timer for which
-// the unit has waited. Other faults of the same period are left out.
+// A fault is shown only if it lies on that path, or if the run has named it beside a wait, or if it has met one of the
+// unit's own messages or contracts. Other faults of the same period are left out.
 #pragma once
 
 #include "tools/report/explanations/explanation.hpp"

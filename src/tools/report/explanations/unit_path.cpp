@@ -33,12 +33,13 @@ std::size_t input_of_stored_step(const CausalTrace& trace, const nlohmann::order
 }
 
 std::optional<PathWait> traced_wait(const CausalTrace& trace, const nlohmann::ordered_json& stored) {
-  const auto* part = std::ranges::find(kWaitPartNames, stored.at("part").get<std::string>());
+  const auto* part = std::ranges::find(kWaitPartNames, current_part_name(stored.at("part").get<std::string>()));
   const std::size_t input = input_of_stored_step(trace, stored.at("step"));
   if (part == kWaitPartNames.end() || input == CausalTrace::kNone) return std::nullopt;
 
   PathWait wait{.part = static_cast<WaitPart>(part - kWaitPartNames.begin()),
                 .timer = stored.value("timer", ""),
+                .waits_for = stored.value("waits_for", ""),
                 .count = stored.at("count"),
                 .total_ns = stored.at("total_ns"),
                 .from_ns = stored.at("from_ns"),

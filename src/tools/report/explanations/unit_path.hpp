@@ -16,7 +16,8 @@ namespace conclave {
 /// The segments of a path that have the same part, timer and fault. The rows and times are those of the longest.
 struct PathWait {
   WaitPart part{};
-  std::string timer{};
+  std::string timer{};      ///< The timer, or the one that ended `waiting`.
+  std::string waits_for{};  ///< The words of the stage, if the unit has stages.
   std::uint64_t count = 0;
   std::int64_t total_ns = 0;
   std::int64_t from_ns = 0;

@@ -49,12 +49,13 @@ std::optional<LatencyPart> latency_part_of(const MetricSpec& metric, const std::
       return other.name == fmt::format("{}.{}", whole, part) && other.path == fmt::format("{}.{}", path, part);
     });
   };
-  // The stored sweeps of release 0.14.0 lack the part `execution`.
+  // The stored sweeps of release 0.14.0 lack the part `execution`. Up to 0.15.0, `waiting` had another key.
   const auto is_covered = [&](std::string_view part) {
-    return part == name_of(WaitPart::execution) || is_listed(part);
+    return part == name_of(WaitPart::execution) || is_listed(part) ||
+           (part == name_of(WaitPart::waiting) && is_listed(kStoredWaitingName));
   };
   if (label.empty() || !std::ranges::all_of(kWaitPartNames, is_covered)) return std::nullopt;
-  return LatencyPart{whole, label, metric.path.substr(in_path + 1)};
+  return LatencyPart{whole, label, std::string(current_part_name(metric.path.substr(in_path + 1)))};
 }
 
 }  // namespace conclave

@@ -16,8 +16,13 @@ const BAR_WIDTHS = { usual: 520, narrow: 360 };
 
 /** The `waits` of a kind of work, if the run has measured them for some unit. */
 export function waitsOf({ verdict }, kind) {
-  const waits = verdict.work_timing?.[kind]?.waits;
-  return waits?.mean_ns && totalOf(waits.mean_ns) > 0 ? waits : null;
+  const stored = verdict.work_timing?.[kind]?.waits;
+  if (!stored?.mean_ns) return null;
+
+  // The results of the releases up to 0.15.0 have another key for `waiting`.
+  const current = ([, key]) => [key, { waiting: stored[key].later_work, ...stored[key] }];
+  const waits = { ...stored, ...Object.fromEntries(UNIT_GROUPS.map(current)) };
+  return totalOf(waits.mean_ns) > 0 ? waits : null;
 }
 
 /** The groups of units for which `waits` has the parts, as [label, key]. */
@@ -37,8 +42,15 @@ export function partsFigure(kind, given, notes) {
     figureNotes(notes));
 }
 
-/** The table of work leaves out a warm-up, and the figures of this file do not. */
-export const warmUpText = (runs, kind) => runs.some((run) => run.after_warm_up?.[kind]) && "The figure covers the whole run, including the warm-up.";
+/** The table of work leaves out a warm-up, and a distribution does not. */
+const warmUpText = (runs, kind) => runs.some((run) => run.after_warm_up?.[kind]) && "The figure covers the whole run, including the warm-up.";
+
+/** The bars leave out a warm-up, except those of older results. */
+export function partsWarmUpText(runs, kind) {
+  const measured = runs.filter((run) => waitsOf(run, kind));
+  return warmUpText(measured.filter((run) => !waitsOf(run, kind).from_ns), kind) ||
+    (measured.some((run) => waitsOf(run, kind).from_ns) && "The bars leave out the warm-up.");
+}
 
 /** Says which units the bars leave out. `run` names one of two runs. */
 export function partsOmissions({ units, walked, without_path: withoutPath }, run) {
@@ -53,13 +65,18 @@ function timerName({ name, option, length_ns: length }, timers) {
   return isUnique ? `\`${name}\`` : `\`${option ?? name}\`${length === undefined ? "" : ` (${duration(length)})`}`;
 }
 
-/** Names the timers with the largest share of a bar. */
-function partsRemarks({ timers, mean_ns: mean, slowest_ns: slowest }) {
+/** Names the timers and the reasons for `waiting` with the largest share of a bar. */
+function partsRemarks({ timers, waiting = [], mean_ns: mean, slowest_ns: slowest }) {
   const share = (timer) => Math.max(timer.mean_ns / totalOf(mean), timer.slowest_ns / totalOf(slowest));
-  const longest = timers.filter((timer) => timer.mean_ns > 0).sort((a, b) => share(b) - share(a));
-  const named = longest.map((timer) =>
-    `${timerName(timer, timers)} takes ${duration(timer.mean_ns)} of the mean and ${duration(timer.slowest_ns)} of the slowest 5%`);
-  return [named.length > 0 && `Timers: ${listed(named, TIMERS_NAMED_MAX, "; ")}.`, "The bars show where the time went, not what a change would save."];
+  const sentence = (title, entries, nameOf) => {
+    const named = entries.filter((entry) => entry.mean_ns > 0).sort((a, b) => share(b) - share(a))
+      .map((entry) => `${nameOf(entry)} takes ${duration(entry.mean_ns)} of the mean and ${duration(entry.slowest_ns)} of the slowest 5%`);
+    return named.length > 0 && `${title}: ${listed(named, TIMERS_NAMED_MAX, "; ")}.`;
+  };
+  const waitingName = ({ waits_for: stage, ended_by: timer }) =>
+    `the wait for ${stage ?? "something that no event names"}${timer ? ` (ended by \`${timer}\`)` : ""}`;
+  return [sentence("Timers", timers, (timer) => timerName(timer, timers)), sentence("Waiting", waiting, waitingName),
+    "The bars show where the time went, not what a change would save."];
 }
 
 /**
@@ -92,7 +109,7 @@ function figuresOf(about, kind) {
   const waits = waitsOf(about, kind);
   const bars = waits && UNIT_GROUPS.map(([label, key]) => ({ label, parts: waits[key] }));
   return [
-    waits && partsFigure(kind, bars, [...partsOmissions(waits), warmUpText([about], kind), ...partsRemarks(waits)]),
+    waits && partsFigure(kind, bars, [...partsOmissions(waits), partsWarmUpText([about], kind), ...partsRemarks(waits)]),
     distributionPlot(kind, [about], [plottedWork(about)?.[kind]]),
   ].filter(Boolean);
 }

@@ -2,7 +2,7 @@
 import { curve } from "./curve.js";
 import { folded, h, section } from "./dom.js";
 import { faultIntervals } from "./fault_intervals.js";
-import { UNIT_GROUPS, distributionPlot, partsFigure, partsOmissions, waitsOf, warmUpText } from "./latency.js";
+import { UNIT_GROUPS, distributionPlot, partsFigure, partsOmissions, partsWarmUpText, waitsOf } from "./latency.js";
 import { endOfSteps, inSeconds, intervalText, isDiagonal, middleOf, overlaid, seconds, unfinishedText } from "./plots.js";
 import { table } from "./table.js";
 import { NO_VALUE, changeText } from "./units.js";
@@ -132,7 +132,7 @@ function plotsOfKind(runs, kind, faults) {
         works.map((work, i) => ({ ...latencyLine(RUN_NAMES[i], work), dotSize: DOT_SIZES[i] }))),
     overTime(`Throughput of ${inWords(kind)}`, { y: "completed per second", notes: [intervalText(works.flatMap((work) => work?.steps ?? []))] },
       works.map((work, i) => ({ name: RUN_NAMES[i], points: (work?.steps ?? []).map((step) => [middleOf(step), step.done_per_s]) }))),
-    bars.length > 0 && partsFigure(kind, bars, [...omissions, warmUpText(runs, kind)]),
+    bars.length > 0 && partsFigure(kind, bars, [...omissions, partsWarmUpText(runs, kind)]),
     distributionPlot(kind, runs, works, RUN_NAMES),
   ].filter(Boolean);
 }

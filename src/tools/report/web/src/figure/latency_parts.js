@@ -7,7 +7,7 @@ import { tenths } from "./scale.js";
 /** The keys of `waits` in their order in a bar, each with its number in the palette. A part has the same colour everywhere. */
 export const PARTS = [
   ["travel", 0], ["link", 7], ["fault_delay", 10], ["tcp", 9], ["handling", 2], ["stopped", 11],
-  ["computation", 8], ["transfer", 5], ["disk", 4], ["execution", 12], ["timer", 1], ["later_work", 3], ["earlier_work", 6],
+  ["computation", 8], ["transfer", 5], ["disk", 4], ["execution", 12], ["timer", 1], ["waiting", 3], ["earlier_work", 6],
 ].map(([key, colour]) => ({ key, colour, name: key.replace("_", " ") }));
 
 const [BAR, GAP] = [22, 8];

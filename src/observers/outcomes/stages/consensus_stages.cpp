@@ -1,0 +1,146 @@
+// The stages and ends of requests, broadcasts and changes of members (ledgers/work_stages.hpp).
+//
+// A request needs the proposal of the slot in which it was first executed, and that needs the view of its leader.
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "observers/ledgers/consensus/member_changes.hpp"
+#include "observers/ledgers/served_work.hpp"
+#include "observers/ledgers/work_ends.hpp"
+#include "observers/ledgers/work_stages.hpp"
+#include "words/consensus/broadcast_events.hpp"
+#include "words/consensus/events.hpp"
+#include "words/consensus/reconfiguration.hpp"
+
+namespace conclave {
+
+namespace {
+
+class RequestStages final : public StageTracker {
+ public:
+  explicit RequestStages(const Roster& roster) : roster_(roster) {}
+
+  bool reads_record(const RecordType& type) const override {
+    return is_kind_among<ViewEntered, Proposed, Executed>(type);
+  }
+
+  void observe(const Event& event) override {
+    if (const auto* executed = event.record->as<Executed>()) {
+      on_executed(*executed);
+    } else if (const auto* proposed = event.record->as<Proposed>()) {
+      slots_[{proposed->sequence, proposed->digest}] = {event, replica(event.agent).view};
+      first_proposers_.try_emplace(roster_.group_of(event.agent).agents.first, Leadership{event.time, event.agent});
+    } else if (const auto* entered = event.record->as<ViewEntered>()) {
+      Replica& own = replica(event.agent);
+      own.view = event;
+      if (entered->leader != kNobody) own.leaders.push_back({event.time, entered->leader});
+    }
+  }
+
+  bool covers(std::string_view kind) const override { return kind == kRequestsWork && !replicas_.empty(); }
+
+  void list(std::string_view, const StagedUnit& unit, EventSteps&, std::vector<UnitStage>& stages) override {
+    if (const auto known = requests_.find({unit.owner, unit.number}); known != requests_.end()) {
+      const auto& [proposed, view] = known->second;
+      stages.push_back({proposed, after_proposal_});
+      if (view.agent != kNobody) stages.push_back({view, before_proposal_, UnitStage::Role::condition});
+      stages.push_back({{}, before_proposal_});
+      return;
+    }
+
+    // A read can be answered without a slot.
+    stages.push_back({{}, after_execution_});
+  }
+
+  /// A replica relies on the last leader that it has known. Not every protocol reports that of its first view.
+  AgentId relied_on(AgentId agent, Time time) const override {
+    if (index(agent) < replicas_.size()) {
+      const std::vector<Leadership>& leaders = replicas_[index(agent)].leaders;
+      const auto later = std::ranges::upper_bound(leaders, time, {}, &Leadership::since);
+      if (later != leaders.begin()) return std::prev(later)->leader;
+    }
+    const auto first = first_proposers_.find(roster_.group_of(agent).agents.first);
+    return first != first_proposers_.end() && first->second.since <= time ? first->second.leader : kNobody;
+  }
+
+ private:
+  struct Leadership {
+    Time since;
+    AgentId leader;
+  };
+  struct Replica {
+    EventPlace view;  ///< Its last `view_entered`.
+    std::vector<Leadership> leaders;
+  };
+  struct Slot {
+    EventPlace proposed;
+    EventPlace view;  ///< The proposer's last `view_entered` before that.
+  };
+
+  Replica& replica(AgentId agent) {
+    if (replicas_.size() <= index(agent)) replicas_.resize(index(agent) + std::size_t{1});
+    return replicas_[index(agent)];
+  }
+
+  void on_executed(const Executed& executed) {
+    // The upper 16 bits of a request's number name its session.
+    constexpr std::uint64_t kPlainNumberMask = (std::uint64_t{1} << 48) - 1;
+    const std::pair request(executed.client, executed.request & kPlainNumberMask);
+
+    // Replicas execute a request at about the same time, so most events repeat the previous one.
+    if (std::exchange(last_executed_, request) == request || requests_.contains(request)) return;
+    if (const auto slot = slots_.find({executed.sequence, executed.digest}); slot != slots_.end())
+      requests_.emplace(request, slot->second);
+  }
+
+  const Roster& roster_;
+  const std::string_view before_proposal_ = waits_after("consensus", RequestIssued::kName);
+  const std::string_view after_proposal_ = waits_after("consensus", Proposed::kName);
+  const std::string_view after_execution_ = waits_after("consensus", Executed::kName);
+  std::vector<Replica> replicas_;                  ///< The index is the agent.
+  std::map<AgentId, Leadership> first_proposers_;  ///< The key is the first agent of a group.
+  std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
+  std::map<std::pair<AgentId, std::uint64_t>, Slot> requests_;
+  std::pair<AgentId, std::uint64_t> last_executed_{kNobody, 0};
+};
+
+/// A broadcast has one stage, because its votes name no later one.
+class BroadcastStages final : public StageTracker {
+ public:
+  explicit BroadcastStages(const Roster&) {}
+
+  bool reads_record(const RecordType& type) const override { return is_kind_among<BroadcastStarted>(type); }
+  void observe(const Event&) override { has_broadcasts_ = true; }
+  bool covers(std::string_view kind) const override { return kind == kBroadcastsWork && has_broadcasts_; }
+  void list(std::string_view, const StagedUnit&, EventSteps&, std::vector<UnitStage>& stages) override {
+    stages.push_back({{}, after_start_});
+  }
+
+ private:
+  const std::string_view after_start_ = waits_after("consensus", BroadcastStarted::kName);
+  bool has_broadcasts_ = false;
+};
+
+bool add_consensus_end_rules() {
+  add_work_end_rule<RequestCompleted>([](AgentId client, const RequestCompleted& completed) {
+    return WorkEndMark{.kind = kRequestsWork, .owner = client, .number = completed.request};
+  });
+  add_work_end_rule<BroadcastDelivered>([](AgentId, const BroadcastDelivered& delivered) {
+    return WorkEndMark{.kind = kBroadcastsWork, .owner = delivered.origin, .number = delivered.number};
+  });
+
+  // Each change has two stages, and ends when the second is both decided and in use.
+  const auto mark_of_stage = [](AgentId, const auto& record) {
+    return record.stage % 2 == 0 ? WorkEndMark{.kind = kMemberChangesWork, .number = record.stage / 2} : WorkEndMark{};
+  };
+  return add_work_end_rule<ChangeDecided>(mark_of_stage) && add_work_end_rule<StageConfigured>(mark_of_stage);
+}
+
+const bool registered =
+    add_stage_tracker<RequestStages>() && add_stage_tracker<BroadcastStages>() && add_consensus_end_rules();
+
+}  // namespace
+
+}  // namespace conclave

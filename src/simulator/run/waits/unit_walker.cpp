@@ -1,0 +1,209 @@
+#include "simulator/run/waits/unit_walker.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <tuple>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+using StageRole = UnitStage::Role;
+
+constexpr std::uint32_t kServedNoUnit = UINT32_MAX;
+
+std::optional<std::uint64_t> key_of_step(StepId id) {
+  return id ? std::optional(std::uint64_t{index(id.agent)} << 32 | id.position) : std::nullopt;
+}
+
+/// Joins the segment with the later one if both are the same `waiting`.
+void append_segment(const PathSegment& segment, std::vector<PathSegment>& segments) {
+  const auto facts = [](const PathSegment& of) { return std::tie(of.part, of.timer, of.beside, of.waits_for); };
+  if (segment.part == WaitPart::waiting && !segments.empty() && facts(segments.back()) == facts(segment)) {
+    segments.back().from = segment.from;
+  } else {
+    segments.push_back(segment);
+  }
+}
+
+}  // namespace
+
+UnitWalker::UnitWalker(std::string kind, std::span<const EndedUnit> units, StageTracker* tracker, StepGraph& graph,
+                       const TimerCatalog& timers, PathWalker& walker)
+    : kind_(std::move(kind)), units_(units), tracker_(tracker), graph_(graph), timers_(timers), walker_(walker) {}
+
+std::optional<std::uint64_t> UnitWalker::step_of(const EventPlace& event) {
+  return key_of_step(graph_.emitter_of(event.agent, event.number, event.time));
+}
+
+std::optional<std::uint64_t> UnitWalker::parent_of(const EventPlace& event) {
+  const StepId step = graph_.emitter_of(event.agent, event.number, event.time);
+  return step ? key_of_step(graph_.origin(step).parent) : std::nullopt;
+}
+
+void UnitWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments) {
+  segments.clear();
+  if (unit.latency() == Duration::zero()) return;
+  find_stages(unit);
+
+  for (std::size_t first = 0, after = 0; first < stages_.size(); first = after) {
+    // Each round takes one stage, or a sequence of failed attempts.
+    plain_.clear();
+    const auto is_attempt = [&](std::size_t i) { return stages_[i].about.role == StageRole::attempt; };
+    while (after == first || (after < stages_.size() && is_attempt(first) && is_attempt(after))) {
+      Stage& stage = stages_[after++];
+      stage.is_closed = walker_.walk(stage.stretch, plain_);
+      stage.end = plain_.size();
+    }
+
+    count_timers(plain_);
+    for (std::size_t i = first, begin = 0; i < after; begin = stages_[i++].end)
+      add_stage(unit, stages_[i], std::span(plain_).subspan(begin, stages_[i].end - begin), segments);
+  }
+}
+
+void UnitWalker::find_stages(const EndedUnit& unit) {
+  listed_.clear();
+  stages_.clear();
+  executions_.clear();
+  if (tracker_) {
+    tracker_->list(kind_, {unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.ended}, *this, listed_);
+  } else {
+    listed_.emplace_back();
+  }
+
+  PathStretch stretch{.last = unit.last, .from = unit.offered, .until = unit.ended, .owner = unit.owner};
+  for (const UnitStage& stage : listed_) {
+    const EventPlace& began = stage.began;
+    const bool is_condition = stage.role == StageRole::condition;
+    if (began.agent == kNobody || began.time < unit.offered) {
+      if (is_condition) continue;
+      stages_.push_back({stage, stretch});
+      break;
+    }
+
+    const StepId step = graph_.emitter_of(began.agent, began.number, began.time);
+    if (!step || graph_[step].done > stretch.until || (is_condition && is_fully_known(stretch))) continue;
+    stages_.push_back({stage, {stretch.last, step, graph_[step].done, stretch.until}});
+    if (stage.role == StageRole::execution) executions_.push_back(step);
+    stretch.last = step;
+    stretch.until = graph_[step].done;
+  }
+  std::ranges::sort(executions_);
+}
+
+bool UnitWalker::is_fully_known(const PathStretch& stretch) {
+  plain_.clear();
+  const bool is_closed = walker_.walk(stretch, plain_);
+  count_timers(plain_);
+  return start_of_known(plain_, is_closed) <= stretch.from;
+}
+
+void UnitWalker::count_timers(std::span<const PathSegment> segments) {
+  timer_uses_.clear();
+  for (const PathSegment& segment : segments) {
+    if (segment.part != WaitPart::timer || timers_[segment.timer].is_service) continue;
+    auto use = std::ranges::find(timer_uses_, segment.timer, &TimerUse::timer);
+    if (use == timer_uses_.end())
+      use = timer_uses_.insert(use, {segment.timer, {}, timers_[segment.timer].value.value_or(Duration())});
+    use->total += segment.length();
+    use->length = std::max(use->length, segment.length());
+  }
+}
+
+bool UnitWalker::is_repeated(std::uint32_t timer) const {
+  const auto use = std::ranges::find(timer_uses_, timer, &TimerUse::timer);
+  return use != timer_uses_.end() && use->total > use->length;
+}
+
+/// Returns the time before which the segments of a stage say nothing about the unit.
+Time UnitWalker::start_of_known(std::span<const PathSegment> segments, bool is_closed) const {
+  const auto is_unknown = [&](const PathSegment& segment) {
+    if (segment.part != WaitPart::timer) return segment.part == WaitPart::waiting;
+    if (timers_[segment.timer].is_service) return false;
+    return (!is_closed && !tracker_) || is_repeated(segment.timer);
+  };
+  const auto latest = std::ranges::find_if(segments, is_unknown);
+  return latest == segments.end() ? kStartOfRun : latest->until;
+}
+
+void UnitWalker::add_stage(const EndedUnit& unit, const Stage& stage, std::span<const PathSegment> plain,
+                           std::vector<PathSegment>& segments) {
+  const Time known = start_of_known(plain, stage.is_closed);
+  std::uint32_t ended_by = kNoTimer;
+  StepId own_computation;
+  for (PathSegment segment : plain) {
+    segment.waits_for = stage.about.waits_for;
+    if (segment.until <= known) {
+      if (segment.until == known) ended_by = segment.timer;
+      segment.beside = fault_of(stage, segment);
+      segment.part = WaitPart::waiting;
+      segment.timer = ended_by;
+    } else if (segment.part == WaitPart::timer) {
+      segment.beside = fault_of(stage, segment);
+    } else if (segment.part == WaitPart::computation) {
+      segment.part = part_of_computation(unit, stage, segment.step, own_computation);
+    } else if (!stage.is_closed && (segment.part == WaitPart::travel || segment.part == WaitPart::transfer) &&
+               has_served_earlier_unit(segment.step, unit)) {
+      segment.part = WaitPart::earlier_work;
+    }
+    append_segment(segment, segments);
+  }
+}
+
+/// `own` is the latest step of the stage whose computation has counted as the unit's.
+WaitPart UnitWalker::part_of_computation(const EndedUnit& unit, const Stage& stage, StepId step, StepId& own) {
+  if (stage.about.role == StageRole::execution) return WaitPart::computation;
+  if (stage.about.holder != kNobody) return WaitPart::waiting;
+  if (!executions_.empty()) {
+    // Another agent can begin a stage while the unit is being executed.
+    const bool is_own = std::ranges::binary_search(executions_, graph_.origin(step).parent);
+    return is_own ? WaitPart::computation : WaitPart::earlier_work;
+  }
+  if (stage.is_closed) return WaitPart::computation;
+
+  // No event shows the unit's executions, so it gets only the last computation, unless an earlier unit has that too.
+  if ((own && own != step) || has_served_earlier_unit(step, unit)) return WaitPart::earlier_work;
+  own = step;
+  return WaitPart::computation;
+}
+
+/// Takes a segment of the plain path that is a timer, or becomes `waiting`.
+Circumstance UnitWalker::fault_of(const Stage& stage, const PathSegment& segment) {
+  const bool is_timer = segment.part == WaitPart::timer;
+  if (const Circumstance stopper = is_timer ? walker_.stopper_of_attempt(segment.step) : Circumstance()) return stopper;
+
+  const Time last = segment.until - Duration(1);
+  AgentId needed = stage.about.holder;
+  if (needed == kNobody && is_timer && tracker_) needed = tracker_->relied_on(segment.step.agent, last);
+  return needed == kNobody ? Circumstance() : walker_.stop_at(needed, last);
+}
+
+bool UnitWalker::has_served_earlier_unit(StepId step, const EndedUnit& unit) {
+  if (first_served_.empty()) {
+    std::vector<std::uint32_t> order(units_.size());
+    std::iota(order.begin(), order.end(), 0);
+    const auto is_earlier = [&](std::uint32_t a, std::uint32_t b) {
+      return std::tie(units_[a].ended, units_[a].offered, a) < std::tie(units_[b].ended, units_[b].offered, b);
+    };
+    if (!std::ranges::is_sorted(order, is_earlier)) std::ranges::sort(order, is_earlier);
+
+    first_served_.assign(graph_.size(), kServedNoUnit);
+    for (const std::uint32_t position : order)
+      for (StepId id = units_[position].last; id && graph_[id].done >= units_[position].offered;
+           id = graph_.origin(id).parent) {
+        std::uint32_t& first = first_served_[graph_.ordinal(id)];
+        if (first != kServedNoUnit) break;
+        first = position;
+      }
+  }
+
+  const std::uint32_t first = first_served_[graph_.ordinal(step)];
+  if (first == kServedNoUnit) return false;
+  const EndedUnit& other = units_[first];
+  return std::tie(other.ended, other.offered) < std::tie(unit.ended, unit.offered) ||
+         (other.ended == unit.ended && other.offered == unit.offered && other.number != unit.number);
+}
+
+}  // namespace conclave
