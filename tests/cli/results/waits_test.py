@@ -409,6 +409,12 @@ class Stages(WaitsTest):
         waits = self.waits(jobs({"tasks": 1, "work": "1Gf"}, members=2, requests=10))
         self.assert_parts(waits["slowest_ns"], computation=1000, earlier_work=9000)
 
+    def test_a_queue_for_memory_says_so(self):
+        for memory, words in ("9GB", "a worker with free memory"), ("1GB", "a free worker"):
+            document = jobs({"tasks": 8, "work": "1Gf", "memory": memory}, members=2, memory="16GB")
+            waits = self.waits({**document, "platform": {"star": {"cores": 4}}})
+            self.assertEqual([words], [each["waits_for"] for each in waits["earlier_work"]])
+
     def test_a_pause_in_a_computation_is_a_stop(self):
         pause = {"behaviour": "pause", "agents": "bidder", "at": "2s", "lasts": "800ms"}
         self.assert_parts(self.waits(sale(pause))["mean_ns"], computation=2000, stopped=800)

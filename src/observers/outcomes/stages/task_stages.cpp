@@ -35,6 +35,7 @@ class JobMarks {
     AgentId worker;
     std::optional<std::uint64_t> sale{};   ///< The worker's auctioned task that has finished it.
     std::optional<std::size_t> enabler{};  ///< The result of enabler_of(), once it is known.
+    bool is_memory_bound = false;          ///< A start has this from its event.
   };
   static constexpr std::size_t kNone = SIZE_MAX;
 
@@ -114,7 +115,7 @@ class TaskStages final : public StageTracker {
     } else if (const auto* job = record.as<JobStarted>()) {
       first_starts_.try_emplace(job->job, event);
     } else if (const auto* started = record.as<TaskStarted>()) {
-      jobs_[started->job].add({event, Kind::started, started->task, event.agent});
+      jobs_[started->job].add({event, Kind::started, started->task, event.agent, {}, {}, started->is_memory_bound});
     } else if (const auto* preempted = record.as<TaskPreempted>()) {
       jobs_[preempted->job].add({event, Kind::preempted, preempted->task, event.agent});
     } else if (const auto* resumed = record.as<TaskResumed>()) {
@@ -142,22 +143,26 @@ class TaskStages final : public StageTracker {
 
     // A job's id has its owner in the upper half.
     const std::uint64_t id = std::uint64_t{index(unit.owner)} << 32 | unit.number;
+    std::string_view before_first = before_task_;
     if (const auto known = jobs_.find(id); known != jobs_.end()) {
       JobMarks& job = known->second;
-      add_chain(job, kind == kJobsWork ? job.last_accepted_end(unit.ended) : job.accepted_end(unit.part, unit.ended),
-                kind == kJobsWork ? after_job_ : "its result to reach the root", stages);
+      before_first = add_chain(
+          job, kind == kJobsWork ? job.last_accepted_end(unit.ended) : job.accepted_end(unit.part, unit.ended),
+          kind == kJobsWork ? after_job_ : "its result to reach the root", stages);
     }
     if (const auto started = first_starts_.find(id); started != first_starts_.end())
-      stages.push_back({started->second, before_task_});
+      stages.push_back({started->second, before_first});
     stages.push_back({{}, before_job_});
   }
 
  private:
   static constexpr std::string_view kBeforeCall = "its turn to be offered to the bidders";
 
-  void add_chain(JobMarks& job, std::size_t position, std::string_view after_last,
-                 std::vector<UnitStage>& stages) const {
-    for (std::string_view after_end = after_last; position != JobMarks::kNone; after_end = before_task_) {
+  /// Returns what the first task of the chain has waited for.
+  std::string_view add_chain(JobMarks& job, std::size_t position, std::string_view after_last,
+                             std::vector<UnitStage>& stages) const {
+    std::string_view before_start = before_task_;
+    for (std::string_view after_end = after_last; position != JobMarks::kNone; after_end = before_start) {
       const JobMarks::Mark& mark = job[position];
       if (mark.kind == JobMarks::Kind::started) {
         stages.push_back({mark.event, "another attempt at a task", UnitStage::Role::attempt, mark.worker});
@@ -165,8 +170,12 @@ class TaskStages final : public StageTracker {
         stages.push_back({mark.event, after_end});
         position = add_execution(job, position, stages);
       }
-      if (position != JobMarks::kNone) position = job.enabler_of(position);
+      if (position == JobMarks::kNone) break;
+
+      before_start = job[position].is_memory_bound ? "a worker with free memory" : before_task_;
+      position = job.enabler_of(position);
     }
+    return before_start;
   }
 
   /// Adds the stages of the execution that ends at this position, and returns the position of its start.

@@ -52,6 +52,8 @@ struct TaskStarted : RecordOf<TaskStarted> {
   AgentId manager = kNobody;
   /// The name that the owner has given the task, or an empty string.
   std::string task_name;
+  /// The worker has the cores for another such task, but not the memory. It is not encoded.
+  bool is_memory_bound = false;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);
