@@ -411,7 +411,7 @@ class Stages(WaitsTest):
 
     def test_a_queue_for_memory_says_so(self):
         for memory, words in ("9GB", "a worker with free memory"), ("1GB", "a free worker"):
-            document = jobs({"tasks": 8, "work": "1Gf", "memory": memory}, members=2, memory="16GB")
+            document = jobs({"tasks": 8, "work": "1Gf", "memory": memory}, members=2, memory="16GB", all_cores=True)
             waits = self.waits({**document, "platform": {"star": {"cores": 4}}})
             self.assertEqual([words], [each["waits_for"] for each in waits["earlier_work"]])
 
