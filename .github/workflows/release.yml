@@ -4,9 +4,11 @@ on:
   workflow_dispatch:
   push:
     tags: ["v*"]
+permissions: { contents: read }
 jobs:
   packages:
     runs-on: ubuntu-latest
+    timeout-minutes: 120
     container: debian:bookworm
     steps:
       # With git the checkout is a clone, from which the build learns its commit.

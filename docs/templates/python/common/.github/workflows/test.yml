@@ -9,10 +9,13 @@ env:
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
   CONCLAVE_VERSION: a0d8b83cd940358f5bddf703c2501d80cf980a90
+permissions: { contents: read }
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: debian:bookworm
+    timeout-minutes: 120
+    # Docker's default profile gives external programs random addresses, with which a run may not be reproducible.
+    container: { image: "debian:bookworm", options: --security-opt seccomp=unconfined }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/cache/restore@v6
