@@ -34,6 +34,7 @@
 #include <list>
 #include <utility>
 
+#include "core/child_lifetime.hpp"
 #include "core/random.hpp"
 #include "core/user_error.hpp"
 #include "protocols/programs/clock_page.hpp"
@@ -932,8 +933,12 @@ void VirtualProgram::reap() {
 
 bool can_simulate_time() {
   static const bool can = [] {
-    const pid_t child = fork();
-    if (child == 0) _exit(enter_tracing() ? 0 : 1);
+    const pid_t parent = getpid(), child = fork();
+    if (child == 0) {
+      die_with_parent(parent);
+      _exit(enter_tracing() ? 0 : 1);
+    }
+
     int status = 0;
     if (child < 0 || waitpid(child, &status, __WALL) != child) return false;
     if (WIFSTOPPED(status)) {

@@ -1,12 +1,13 @@
 #include "simulator/process/child.hpp"
 
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <csignal>
 #include <exception>
 #include <string_view>
+
+#include "core/child_lifetime.hpp"
 
 namespace conclave {
 
@@ -36,9 +37,8 @@ bool read_all(int file, void* to, std::size_t bytes) {
 }
 
 void belong_to(pid_t parent) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent) ::_exit(kFailed);  // The parent died before the signal was set.
-  ::setpgid(0, 0);                              // Ctrl-C reaches only the parent, which decides about this process.
+  die_with_parent(parent);
+  ::setpgid(0, 0);  // Ctrl-C reaches only the parent, which decides about this process.
 }
 
 void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors) {

@@ -187,10 +187,10 @@ class Search {
     std::vector<SearchJobResult> results = execute_jobs(jobs);
 
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
-    // If no generation completed, that would lose all progress.
+    // If a time limit ends the first generation, that would lose all progress of every call.
     // A resumed search must also meet a crash again.
     was_stopped_ = std::ranges::any_of(results, &SearchJobResult::stopped);
-    if (result_.crash || (was_stopped_ && ran_generation_)) {
+    if (result_.crash || (was_stopped_ && (ran_generation_ || interrupt_asked))) {
       cut_short();
     } else if (was_stopped_) {
       before_cut_.reset();

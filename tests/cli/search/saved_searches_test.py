@@ -1,7 +1,10 @@
 """conclave explore --state: each call goes on where the last one ended, and only one uses a state at a time."""
 
 import json
+import pathlib
+import signal
 import subprocess
+import time
 import unittest
 
 from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, end, wait_until
@@ -22,6 +25,20 @@ class SavedSearches(CliTest):
             self.assertEqual([total, total], [last["schedules"], json.loads((self.folder / "night.json").read_text())["schedules"]])
         self.assertEqual(self.search("--schedules=750"), last)
         self.assertEqual(["night.json", "s.yaml"], self.files())
+
+    def test_an_interrupt_in_the_first_generation_does_not_change_the_search(self):
+        first = subprocess.Popen([PROGRAM, "explore", "s.yaml", "--requests=1", "--state=night.json", "--jobs=1"], cwd=self.folder,
+                                 env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, first)
+        children, jobs = pathlib.Path(f"/proc/{first.pid}/task/{first.pid}/children"), set()
+        while len(jobs) < 8 and first.poll() is None:  # the survey needs fewer processes, and a generation more
+            jobs.update(children.read_text().split())
+            time.sleep(0.001)
+        first.send_signal(signal.SIGINT)
+        first.communicate(timeout=TIME_LIMIT_S)
+
+        resumed = self.search("--schedules=100", "--state=night.json")
+        self.assertEqual(self.search(f"--schedules={resumed['schedules']}"), resumed)
 
     def test_a_second_search_is_refused(self):
         first = subprocess.Popen([PROGRAM, "explore", "s.yaml", "--state=night.json", "--jobs=1"], cwd=self.folder,

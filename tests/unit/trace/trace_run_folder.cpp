@@ -151,3 +151,18 @@ TEST_CASE("run folder: the rest of a killed run with our process number does not
   folder.publish();
   CHECK_FALSE(fs::exists(scratch / "run/stale"));
 }
+
+TEST_CASE("run folder: the empty rest of a killed run is removed, and that of a live one stays") {
+  Scratch scratch;
+  const fs::path dead = scratch / ".run.partial-99999999";  // above the highest process number
+  const fs::path live = scratch / (".run.partial-" + std::to_string(getppid()));
+  fs::create_directory(dead);
+  fs::create_directory(live);
+
+  RunFolder folder(scratch / "run");
+  fill(folder, "pass");
+  folder.publish();
+  CHECK_FALSE(fs::exists(dead));
+  CHECK(fs::exists(live));
+  CHECK_FALSE(fs::exists(scratch / "run/.owner"));
+}

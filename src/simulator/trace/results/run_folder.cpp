@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <charconv>
+#include <csignal>
 #include <cstdio>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -103,6 +105,19 @@ bool is_abandoned(const fs::path& partial) {
   return abandoned;
 }
 
+/// A run that is killed while it makes or removes its partial folder leaves one without an owner, and without results.
+bool is_empty_leftover(const fs::path& partial) {
+  const std::string name = partial.filename();
+  pid_t process = 0;
+  std::from_chars(name.data() + name.rfind('-') + 1, name.data() + name.size(), process);
+  if (process <= 0 || ::kill(process, 0) == 0 || errno != ESRCH) return false;
+
+  std::error_code failed;
+  for (fs::directory_iterator entry(partial, failed), end; !failed && entry != end; entry.increment(failed))
+    if (entry->path().filename() != kOwnerFile || !fs::is_empty(entry->path(), failed)) return false;
+  return !failed;
+}
+
 /// Removes the partial folders of killed runs. One that cannot be removed stays, which is no reason to fail.
 void remove_leftovers(const fs::path& parent) {
   std::vector<fs::path> leftovers;
@@ -110,7 +125,7 @@ void remove_leftovers(const fs::path& parent) {
   for (fs::directory_iterator entry(parent, failed), end; !failed && entry != end; entry.increment(failed)) {
     const std::string name = entry->path().filename().string();
     if (name.starts_with('.') && name.find(".partial-") != std::string::npos && !entry->is_symlink(ignored) &&
-        is_abandoned(entry->path()))
+        (is_abandoned(entry->path()) || is_empty_leftover(entry->path())))
       leftovers.push_back(entry->path());
   }
   for (const fs::path& leftover : leftovers) fs::remove_all(leftover, ignored);
@@ -186,7 +201,6 @@ void RunFolder::release_owner() {
 void RunFolder::publish(RunEnding ending) {
   if (!origin_.empty()) write_index();
   kept_ = true;
-  release_owner();
   try {
     // Renaming over nothing, or over an empty folder, is one atomic step.
     while (!rename_path(partial_, target_)) {
@@ -195,10 +209,16 @@ void RunFolder::publish(RunEnding ending) {
       target_ += suffix;
     }
   } catch (const OutputError& failure) {
+    release_owner();
     throw OutputError(target_, fmt::format("cannot publish the results, which are kept in {} ({})", partial_.native(),
                                            failure.what()));
   }
   published_ = true;
+
+  // The folder has kept its owner so far, so that the next run removes it after a kill.
+  release_owner();
+  ::unlink((target_ / kOwnerFile).c_str());
+  ::rmdir(partial_.c_str());
 }
 
 void RunFolder::write_index() const {
@@ -263,7 +283,6 @@ std::string RunFolder::replace_run_files(RunEnding ending) {
       throw OutputError(target_ / name, "cannot replace the file", errno);
   }
   ::unlink((target_ / kReplacedVerdict).c_str());
-  ::rmdir(partial_.c_str());
   return {};
 }
 
