@@ -23,6 +23,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/estimates/protocol_growth.hpp"
+#include "core/machine_fault.hpp"
 #include "core/text/json.hpp"
 #include "core/timer_names.hpp"
 #include "core/user_error.hpp"
@@ -232,6 +233,8 @@ class MaelstromNode final : public Protocol {
           .busy_limit = options_.busy_limit,
           .folder = record_->folder};
       program_ = simulated ? start_virtual_program(command) : start_real_program(command);
+    } catch (const MachineFault&) {
+      throw;
     } catch (const UserError& error) {
       over_ = true;
       return fail_setup(view, error.what() + launch_hint(options_.program), {}, out);

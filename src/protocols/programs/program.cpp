@@ -20,6 +20,8 @@
 #include <fstream>
 #include <iterator>
 
+#include "core/child_lifetime.hpp"
+#include "core/machine_fault.hpp"
 #include "core/user_error.hpp"
 #include "protocols/programs/idle.hpp"
 
@@ -82,7 +84,7 @@ struct Pipe {
   Pipe() {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
-      throw UserError(fmt::format("cannot make a pipe to a program: {}", std::strerror(errno)));
+      throw MachineFault(fmt::format("cannot make a pipe to a program: {}", std::strerror(errno)));
     out = ends[0];
     in = ends[1];
   }
@@ -91,9 +93,11 @@ struct Pipe {
 }  // namespace
 
 ProgramFolder::ProgramFolder() {
-  std::string name = (std::filesystem::temp_directory_path() / "conclave-node-XXXXXX").native();
+  std::error_code failed;
+  std::string name = (std::filesystem::temp_directory_path(failed) / "conclave-node-XXXXXX").native();
+  if (failed) throw MachineFault(fmt::format("cannot use the temporary folder (TMPDIR): {}", failed.message()));
   if (!mkdtemp(name.data()))
-    throw UserError(fmt::format("cannot make a folder for a program: {}: {}", name, std::strerror(errno)));
+    throw MachineFault(fmt::format("cannot make a folder for a program: {}: {}", name, std::strerror(errno)));
   path_ = name;
 }
 
@@ -127,8 +131,7 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   pid_ = fork();
   if (pid_ == 0) {  // only calls that are safe between fork and exec
     setpgid(0, 0);
-    prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
-    if (getppid() != parent) _exit(127);
+    die_with_parent(parent);
 
     dup2(input.out, STDIN_FILENO);
     dup2(output.in, STDOUT_FILENO);
@@ -140,7 +143,7 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
     const rlimit memory{command.memory_bytes, command.memory_bytes}, no_core{0, 0};
     if (command.memory_bytes > 0) setrlimit(RLIMIT_DATA, &memory);
     setrlimit(RLIMIT_CORE, &no_core);
-    personality(ADDR_NO_RANDOMIZE);
+    personality(ADDR_NO_RANDOMIZE);  // random_addresses.cpp reports a refusal
 
     if (chdir(folder_->path().c_str()) == 0 && (!prepare || prepare())) execvpe(argv[0], argv.data(), envp.data());
     const int problem = errno;
@@ -160,9 +163,12 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   close(failure.out);
   if (problem == 0) return;
 
-  if (pid_ > 0 && !ended_) reap();
+  const bool has_forked = pid_ > 0;
+  if (has_forked && !ended_) reap();
   pid_ = -1;
-  throw UserError(fmt::format("cannot start the program `{}`: {}", words[0], std::strerror(problem)));
+  const std::string text = fmt::format("cannot start the program `{}`: {}", words[0], std::strerror(problem));
+  if (!has_forked) throw MachineFault(text);
+  throw UserError(text);
 }
 
 /// Kills the process tree, and then its orphans. This process has adopted those, and recognises them by `mark_` in

@@ -17,6 +17,7 @@ from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
 from ._interpreter import (_bypassing, _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables,
                            _waits, _warnings)
+from ._interpreter import _machine, _read_hooks
 from ._interpreter._cleanup import begin as begin_cleanup
 from ._interpreter._confinement import confine_to
 from ._interpreter._library import Library, active_counters
@@ -47,6 +48,8 @@ def start() -> None:
     _warnings.install()
     _waits.install()
     _bypassing.install()
+    _read_hooks.install()
+    _machine.install()
     _imports.after_import("logging", _cleanup.patch_logging)
     _imports.finder.after_imports = _shared_variables.watch_imported_packages
 
@@ -181,6 +184,11 @@ class Description(NamedTuple):
     type: str
     function: str
     text: str
+
+
+def machine_problem(error: BaseException | None) -> str:
+    """Describes a fault of the real machine that has caused this exception or has occurred in this run, or returns ""."""
+    return _machine.problem(error)
 
 
 def setup_problem(error: BaseException) -> str:

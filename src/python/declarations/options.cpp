@@ -11,6 +11,7 @@
 #include "core/user_error.hpp"
 #include "python/families/consensus_clients.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave::python {
 
@@ -122,6 +123,10 @@ std::optional<double> declared_limit(const Object& declaration, const char* whic
                               found.all().front().message));
 }
 
+bool holds_shell_value(const Value& value) {
+  return concealed_values().occur_in(value.text) || std::ranges::any_of(value.items, holds_shell_value);
+}
+
 }  // namespace
 
 OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls,
@@ -200,7 +205,13 @@ OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics)
   }
 
   if (submits_) check_client_options(storage.client, diagnostics);
-  return {storage.selection, declared, write(&storage), calls_models_ ? std::optional(storage.models) : std::nullopt,
+
+  // A default from the shell is not written out. The code finds it again when the run is repeated.
+  Value resolved = write(&storage);
+  std::erase_if(resolved.entries,
+                [&](const Value::Entry& entry) { return !written.find(entry.key) && holds_shell_value(entry.value); });
+  return {storage.selection, declared, std::move(resolved),
+          calls_models_ ? std::optional(storage.models) : std::nullopt,
           submits_ ? std::optional(storage.client) : std::nullopt};
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/machine_fault.hpp"
 #include "core/reporting.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
@@ -19,6 +20,7 @@
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/setup_error.hpp"
 #include "simulator/scenario/python/python_files.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave::python {
 
@@ -56,7 +58,14 @@ int exception_checks = 0;
 /// The watchdog has raised KeyboardInterrupt in Python code that did not return after Ctrl-C.
 bool aborted = false;
 
+/// Takes the exception that has ended a step, or None at the end of the run.
+void require_sound_machine(const Object& exception) {
+  if (const auto problem = runtime("machine_problem")(exception).as<std::string>(); !problem.empty())
+    throw MachineFault(concealed_values().replaced_in(problem));
+}
+
 DescribedException record_failure(const Context& context, const Object& exception) {
+  require_sound_machine(exception);
   if (const auto problem = runtime("setup_problem")(exception).as<std::string>(); !problem.empty())
     throw SetupError(problem);
 
@@ -68,7 +77,8 @@ DescribedException record_failure(const Context& context, const Object& exceptio
   if (context.component)
     place +=
         fmt::format("{}in the {} `{}`", place.empty() ? "" : ", ", context.component->kind, context.component->name);
-  std::string detail = fmt::format("{}: {}", place, described["text"].as<std::string>());
+  std::string detail =
+      fmt::format("{}: {}", place, concealed_values().replaced_in(described["text"].as<std::string>()));
   if (aborted) throw UserError("interrupted " + detail);
 
   if (context.out)
@@ -113,6 +123,7 @@ class ExceptionCheck final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
+    require_sound_machine(none());
     runtime("end_run")(crashed_agents(end.at));
 
     if (!failures.first) return {.detail = "no Python code raised an exception", .judged = roster_.size()};

@@ -1,23 +1,37 @@
-// Lets `conclave/_interpreter/_open_files.py` report the uses of files to PythonReads.
+// Lets `conclave/_interpreter/_reads.py` report the uses of files and variables to PythonReads.
 
-#include <filesystem>
+#include <string>
 
 #include "python/cpython/native.hpp"
 #include "simulator/scenario/python/python_reads.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave::python {
 
 namespace {
 
-std::filesystem::path used_path(Arguments given) {
-  const auto [path] = as<Bytes>(given[0]);
-  return path;
+std::string used_name(Py given) {
+  return as<Bytes>(given).content;
+}
+
+void note_question(Arguments given) {
+  python_reads().note_question({static_cast<QuestionKind>(as<std::uint8_t>(given[0])), used_name(given[1])});
+}
+
+void conceal_variable(Arguments given) {
+  const auto found = shell_variables().find(used_name(given[0]));
+  if (found != shell_variables().end()) concealed_values().add(found->first, found->second);
 }
 
 const bool registered =
-    add_native<1>("note_file_read", [](Arguments given) { python_reads().note_read(used_path(given)); }) &&
-    add_native<1>("note_file_write", [](Arguments given) { python_reads().note_write(used_path(given)); }) &&
-    add_native<1>("note_listing", [](Arguments given) { python_reads().note_listing(used_path(given)); });
+    add_native<2>("note_question", [](Arguments given) { note_question(given); }) &&
+    add_native<1>("note_file_write", [](Arguments given) { python_reads().note_write(used_name(given[0])); }) &&
+    add_native<1>("note_import", [](Arguments given) { python_reads().note_import(used_name(given[0])); }) &&
+    add_native<1>("note_named_module",
+                  [](Arguments given) { python_reads().note_named_module(used_name(given[0])); }) &&
+    add_native<1>("conceal_variable", [](Arguments given) { conceal_variable(given); }) &&
+    add_native<1>("concealed",
+                  [](Arguments given) { return Bytes{concealed_values().replaced_in(used_name(given[0]))}; });
 
 }  // namespace
 

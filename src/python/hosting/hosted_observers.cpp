@@ -11,6 +11,7 @@
 #include "core/text/json.hpp"
 #include "python/guards/call_counts.hpp"
 #include "python/hosting/instance.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave::python {
 
@@ -101,6 +102,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     const bool concluded = call(end.at, nullptr, [&](const Object& self) {
       const Object result = instance_.entry().described["conclude"](self, handled_, end.interrupted);
       verdict = {result["holds"].as<bool>(), result["detail"].as<std::string>(), result["judged"].as<std::uint64_t>()};
+      verdict.detail = concealed_values().replaced_in(verdict.detail);
       verdict.kind = result["kind"].as<std::string>();
       verdict.values = values_in(result["values"].as<std::string>());
       for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);

@@ -80,7 +80,8 @@ void print_nothing_to_shrink(const ShrinkCommand& command, const RunVerdict& ver
     throw UserError(fmt::format(
         "{}: it took longer than {}\n      = raise --time-limit, or shorten the run with --set stop_at=TIME", problem,
         rounded(command.time_limit)));
-  if (verdict.status == RunStatus::invalid) throw UserError(fmt::format("{}:\n{}", problem, verdict.reason));
+  if (verdict.status == RunStatus::invalid || verdict.status == RunStatus::machine_fault)
+    throw UserError(fmt::format("{}:\n{}", problem, verdict.reason));
   throw std::runtime_error(fmt::format("{}: {}", problem, verdict.reason));
 }
 

@@ -48,6 +48,7 @@ std::string finding_text(const RunVerdict& verdict, Duration time_limit) {
     case RunStatus::failed: break;
     case RunStatus::invalid: return fmt::format("the scenario is refused:\n{}\n", verdict.reason);
     case RunStatus::timed_out: return fmt::format("takes too long: killed after {}\n", text(time_limit));
+    case RunStatus::machine_fault: return verdict.reason + "\n";
     default: return fmt::format("crashed: {}\n", verdict.reason);
   }
   std::string lines;

@@ -10,6 +10,18 @@ from support import CHECK_FAILED, OK, USAGE
 
 SECRET = "made-up-token"
 READER = 'import pathlib, time\ntime.sleep(len(pathlib.Path(__file__).with_name("credentials.json").read_text()) / 100)\nprint(1)\n'
+CALLER = """\
+import os
+import conclave
+
+
+@conclave.protocol("caller")
+class Caller(conclave.Agent):
+    api_key: str = conclave.option(os.environ.get("API_KEY", ""), "the key of the service")
+
+    def on_start(self):
+        assert self.api_key
+"""
 
 
 class SecretData(ApplicationTest):
@@ -67,6 +79,46 @@ class SecretData(ApplicationTest):
         self.assertEqual([], self.files_with_secret())
         self.assertEqual("new", (self.folder / "results/out/outputs/node-0/home/old_keys/new.pem").read_text())
         self.assertIn("outputs/node-0/home/old_keys/app.log.2", self.files_with_secret("--copy-data"))
+
+    def test_a_file_that_is_rewritten_is_not_kept(self):
+        self.application("""
+            import os, pathlib
+            file = pathlib.Path("credentials.json")
+            pathlib.Path("new").write_text("refreshed " + file.read_text())
+            os.replace("new", file)
+            """, options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+
+    def test_only_imported_modules_are_copied(self):
+        for name in ("keys.py", "settings/production.py"):
+            self.write(name, f"KEY = '{SECRET}'")
+        self.write("settings/development.py", "")
+        self.application("from settings import development  # it needs no keys")
+        self.assertEqual([], self.files_with_secret())
+        self.assertEqual(["main.py", "settings", "settings/development.py"], self.files(self.folder / "results/out/inputs"))
+        self.assertNotIn("input_not_copied", self.advice)
+        self.run_json("results/out/scenario.yaml", "--out=results/out")
+
+        self.application("import settings.development", options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+
+    def test_a_variable_of_the_shell_is_stored_by_its_name(self):
+        self.environment = {"API_KEY": SECRET}
+        self.application("import os\nopen('log', 'w').write(os.environ['API_KEY'])", options="environment: [API_KEY]")
+        self.assertEqual([], self.files_with_secret())
+
+        self.application("import os\nraise ValueError('?key=' + os.environ['API_KEY'])", options="environment: [API_KEY]")
+        for command, file in (("run", "out/verdict.json"), ("explore", "found.yaml")):
+            self.expect(CHECK_FAILED, self.conclave(command, "run.yaml", "--out", file.split("/")[0], environment=self.environment))
+            self.assertIn("?key=$API_KEY", (self.folder / file).read_text())
+            self.assertNotIn(SECRET, (self.folder / file).read_text())
+
+    def test_a_default_from_the_shell_is_not_written_out(self):
+        self.environment = {"API_KEY": SECRET}
+        self.write("caller.py", CALLER)
+        self.write("run.yaml", "python: [caller.py]\nagents: [{ group: node, stack: [caller] }]\nstop_at: 1s\n")
+        self.assertEqual([], self.files_with_secret())
+        self.output(file="results/out/scenario.yaml")
 
     def test_a_run_is_repeated_with_its_own_code_while_its_data_is_unchanged(self):
         self.application(READER)

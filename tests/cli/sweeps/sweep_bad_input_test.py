@@ -103,7 +103,7 @@ class BadInput(Sweeps):
 
     def test_file_system_without_locks(self):
         """As Lustre is mounted by default."""
-        self.write("no_locks.c", "#include <errno.h>\nint flock(int file, int how) { errno = ENOSYS; return -1; }\n")
+        self.write("no_locks.c", "#include <errno.h>\nint fcntl(int file, int command) { errno = ENOSYS; return -1; }\n")
         subprocess.run(["cc", "-shared", "-fPIC", "-o", "no_locks.so", "no_locks.c"], cwd=self.folder, check=True)
         self.refuse("files cannot be locked there (Function not implemented)", "with --db",
                     environment={"LD_PRELOAD": str(self.folder / "no_locks.so")})

@@ -109,6 +109,24 @@ class Kill(Sweeps):
         wait_until(lambda: self.stored(self.folder / "results/sweep.sqlite") == 1 and runs_of(run), "the endless run")
         return run
 
+    def test_leaves_a_database_that_is_complete_by_itself(self):
+        run = self.start_with_endless_run()
+        time.sleep(0.5)  # the run that was just committed reaches the file
+        run.kill()
+        run.wait()
+        shutil.copy(self.folder / "results/sweep.sqlite", self.folder / "copy.sqlite")
+        self.assertEqual({"ok": 1}, self.status("copy.sqlite")["by_status"])
+
+        self.run_sweep("--where", "stop_at < 1s")
+        self.assertEqual(["sweep.sqlite"], self.files(self.folder / "results"))
+
+    def test_before_the_first_commit_reaches_the_file_is_reported_with_the_missing_log(self):
+        connection = sqlite3.connect(self.folder / "early.sqlite")
+        self.addCleanup(connection.close)
+        connection.executescript("PRAGMA journal_mode=WAL; CREATE TABLE meta (name)")
+        shutil.copy(self.folder / "early.sqlite", self.folder / "copy.sqlite")
+        self.assertIn("copy.sqlite-wal", self.expect(USAGE, self.conclave("sweep", "status", "copy.sqlite")).stderr)
+
     def test_of_a_worker_loses_only_its_run_which_a_used_worker_repeats(self):
         for variable, kills in (("", 2), ("1", 1)):
             shutil.rmtree(self.folder / "results", ignore_errors=True)

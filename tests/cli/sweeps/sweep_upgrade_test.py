@@ -178,10 +178,8 @@ class IgnoredKeys(Upgrade):
         self.assertEqual((fingerprints[:2], 2), (fingerprints[2:], len(set(fingerprints))))
 
     def test_runs_with_an_early_edition_have_its_note(self):
-        self.command("run", "held.yaml", "--jobs", 1)
-        # The two reference points have the same scenario, so they share the run of edition 3. With several jobs, the two
-        # held points can share one too, depending on the order in which the runs end.
-        self.assertEqual([3], [kind["runs"] for kind in self.status("held.yaml")["note_kinds"]
+        self.command("run", "held.yaml", "--jobs", 3)
+        self.assertEqual([2], [kind["runs"] for kind in self.status("held.yaml")["note_kinds"]
                                if kind["kind"] == "ignored_edition"])
 
     def test_they_are_no_settings(self):

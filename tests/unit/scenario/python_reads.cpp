@@ -5,46 +5,62 @@
 #include <fstream>
 
 #include "simulator/process/scratch.hpp"
-#include "simulator/scenario/files/file_identity.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave {
 
-TEST_CASE("the reads of Python code keep the state in which the code saw each file") {
+TEST_CASE("the reads of Python code keep the answers that the code has got") {
   const Scratch scratch;
   const std::filesystem::path file = scratch.path() / "table.json";
   std::ofstream(file) << "1";
+  const Question content{QuestionKind::content, file}, listing{QuestionKind::listing, scratch.path() / "*.json"};
   PythonReads reads;
-  const auto identities = [&] { return reads.identities([](const std::filesystem::path&) { return true; }); };
 
   SUBCASE("a file that may be written is an input until it is") {
-    reads.note_read(file);
+    reads.note_question(content);
+    reads.note_question(listing);
     reads.note_write(file);
-    CHECK(identities().at(file) == identity_of_file(file));
-    std::ofstream(file) << "22";
-    CHECK(identities().empty());
-  }
+    CHECK(reads.answers().at(content) == answer_to(content));
+    CHECK(reads.outputs().empty());
 
-  SUBCASE("a file that was written first is an output") {
-    reads.note_write(file);
-    reads.note_read(file);
-    CHECK(identities().empty());
+    std::ofstream(file) << "22";
+    CHECK(reads.answers().empty());
+    CHECK(reads.outputs().contains(file));
   }
 
   SUBCASE("a file that somebody else has changed matches nothing") {
-    reads.note_read(file);
+    reads.note_question(content);
     std::ofstream(file) << "22";
-    reads.note_read(file);
-    CHECK(identities().at(file) != identity_of_file(file));
+    reads.note_question(content);
+    CHECK(reads.answers().at(content) != answer_to(content));
+    CHECK(kind_of_answer(reads.answers().at(content)) == QuestionKind::content);
   }
 
-  SUBCASE("a listing covers only the kinds of files that were read") {
-    reads.note_listing(scratch.path());
-    reads.note_read(file);
+  SUBCASE("a listing covers only the names that it selects") {
+    reads.note_question(listing);
     std::ofstream(scratch.path() / "plot.svg") << "1";
-    CHECK(identities().at(pattern_of(file)) == identity_of_file(pattern_of(file)));
+    CHECK(reads.answers().at(listing) == answer_to(listing));
     std::ofstream(scratch.path() / "other.json") << "1";
-    CHECK(identities().at(pattern_of(file)) != identity_of_file(pattern_of(file)));
+    CHECK(reads.answers().at(listing) != answer_to(listing));
   }
+
+  SUBCASE("a test for existence does not depend on the size") {
+    const Question type{QuestionKind::type, file}, size{QuestionKind::size, file};
+    reads.note_question(type);
+    reads.note_question(size);
+    std::ofstream(file) << "22";
+    CHECK(reads.answers().at(type) == answer_to(type));
+    CHECK(reads.answers().at(size) != answer_to(size));
+  }
+}
+
+TEST_CASE("a value from the shell is replaced by the name of its variable") {
+  ConcealedValues values;
+  values.add("KEY", "made/up+1");
+  values.add("LONGER", "made/up+12");
+  values.add("DEBUG", "1");
+  CHECK(values.replaced_in("made/up+1, made/up+12 and ?key=made%2Fup%2B1") == "$KEY, $LONGER and ?key=$KEY");
+  CHECK_FALSE(values.occur_in("exit code 1"));
 }
 
 }  // namespace conclave

@@ -5,31 +5,14 @@ import os
 import posix
 from typing import Iterator
 
-from .._interpreter import _open_files
+from .._interpreter import _machine, _open_files
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_FILES_MAX
 from ._mirror import Mirror
 from ._sources import Sources
 from ._unsynced import UnsyncedWrites
 
-_SQLITE_START = b"SQLite format 3\0"
-_SQLITE_LOGS = ("-wal", "-journal")
-_BLOCK_BYTES = 1 << 16
-
-
-def _is_database(path: str) -> bool:
-    if not (os.path.isfile(path) and os.access(path, os.R_OK)):
-        return False
-    with open(path, "rb") as file:
-        return file.read(len(_SQLITE_START)) == _SQLITE_START
-
-
-def _begins_with(path: str, original: str) -> bool:
-    """False if the original is empty or missing."""
-    if not (os.path.isfile(original) and os.path.getsize(original) and os.access(original, os.R_OK) and os.access(path, os.R_OK)):
-        return False
-    with open(path, "rb") as written, open(original, "rb") as file:
-        return all(written.read(len(block)) == block for block in iter(lambda: file.read(_BLOCK_BYTES), b""))
+_SQLITE_LOGS = ("-wal", "-shm", "-journal")
 
 
 class AgentFolder:
@@ -39,7 +22,7 @@ class AgentFolder:
         self.variables = {"HOME": os.path.join(path, "home"), "TMPDIR": os.path.join(path, "tmp")}
         self.unsynced: UnsyncedWrites | None = None  # they outlast a process that is killed
 
-        with _open_files.copying():
+        with _open_files.copying(), _machine.own_work("prepare the folder of an application"):
             for folder in self.variables.values():
                 os.makedirs(folder)
                 os.utime(folder, (START_OF_RUN, START_OF_RUN))
@@ -69,18 +52,13 @@ class AgentFolder:
         return {name: path for path, name in names.items()}
 
     def holds_data(self, path: str) -> bool:
-        """Whether a written file still has the content of the user's own file, although the program has not written that out.
+        """Whether a written file stems from one of the user's files, by its present path or by its first one.
 
-        This is so if it was only opened for writing, appended to or renamed, and for a database with its logs.
+        The logs of a database belong to it.
         """
-        return any(self._holds_data_of(path, copy) for copy in {path, self.mirror.first_path_of(path)})
-
-    def _holds_data_of(self, path: str, copy: str) -> bool:
-        if not copy.startswith(self.mirror.top + os.sep):
-            return False
-        real = copy.removeprefix(self.mirror.top)
-        databases = [real, *(real.removesuffix(end) for end in _SQLITE_LOGS if real.endswith(end))]
-        return any(map(_is_database, databases)) or _begins_with(path, real)
+        copies = [each for each in (path, self.mirror.first_path_of(path)) if each.startswith(self.mirror.top + os.sep)]
+        originals = {each.removeprefix(self.mirror.top).removesuffix(end) for each in copies for end in ("", *_SQLITE_LOGS)}
+        return any(map(os.path.isfile, originals))
 
     def _written_below(self, folder: str) -> Iterator[str]:
         with contextlib.suppress(OSError):  # the program has removed it

@@ -8,6 +8,7 @@ import contextlib
 import os
 from typing import Iterable, Iterator
 
+from .._interpreter import _reads
 from .._native import native
 
 FIXED = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "TZ": "UTC"}
@@ -22,6 +23,8 @@ def stated_variables(entries: Iterable[str]) -> dict[str, str]:
     """Each entry is NAME=value, or the NAME of a variable to pass on if the shell has it."""
     variables = {}
     for name, equals, value in (each.partition("=") for each in entries):
+        if not equals:
+            _reads.note_variable(name)
         if equals or name in _shell:
             variables[name] = value if equals else _shell[name]
     return variables
@@ -51,9 +54,11 @@ def for_imports(entries: Iterable[str]) -> Iterator[None]:
     stated = stated_variables(each for each in entries if "{" not in each and not each.startswith("="))
     inner = FIXED | _set_by_imports | folders | stated
     _replace_environment(inner)
+    was_hidden, _reads.hides_shell = _reads.hides_shell, True
     try:
         yield
     finally:
+        _reads.hides_shell = was_hidden
         added = {name: value for name, value in os.environ.items() if name not in inner}
         _set_by_imports.update(added)
         _replace_environment(added | outer)

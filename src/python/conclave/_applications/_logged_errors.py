@@ -18,10 +18,10 @@ import traceback
 from types import FrameType
 from typing import Any, Iterator, NamedTuple
 
-from .._interpreter import _cleanup
+from .._interpreter import _cleanup, _machine
 from .._interpreter._imports import after_import, is_installed
 from .._interpreter._open_files import with_real_paths
-from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, note, remark
+from .._interpreter._warnings import Unobserved, concealed, is_collecting, lost_exceptions, note, remark
 from .._native import PACKAGE, native
 
 _PEER_HAS_LEFT = (BrokenPipeError, ConnectionResetError)  # any client may hang up
@@ -95,7 +95,8 @@ class LoggedErrors:
         is_harmless = not own or isinstance(error, _PEER_HAS_LEFT)
         if not (is_failure or is_harmless) and (scope := self._explaining_faults(error)):
             is_repeated = (key, False) in connection_errors
-            connection_errors[key, is_repeated] = LoggedConnectionError(text + " (again)" * is_repeated, *scope, native.true_ns())
+            shown = concealed(text) + " (again)" * is_repeated
+            connection_errors[key, is_repeated] = LoggedConnectionError(shown, *scope, native.true_ns())
         elif key not in _reported:
             _reported.add(key)
             if is_failure:
@@ -144,6 +145,7 @@ def _with_causes(error: BaseException | None) -> Iterator[BaseException]:
 def _notice(error: object, through: str) -> None:
     """`through` is the module that was called. If the user's code has called it, that code handles the exception."""
     if current and isinstance(error, Exception) and native.in_run() and not (_cleanup.current or is_collecting()):
+        _machine.note_error(error)
         callers = (frame for frame, _ in traceback.walk_stack(sys._getframe()) if package_of(frame) not in (PACKAGE, through))
         if (caller := next(callers, None)) and not is_of_user(caller) and package_of(caller) != "logging":
             current.add(error)

@@ -10,7 +10,7 @@ import os
 import shutil
 import tempfile
 
-from .._interpreter import _open_files
+from .._interpreter import _machine, _open_files
 
 _PREFIX = "conclave-application-"
 _LOCK = "lock"
@@ -18,6 +18,7 @@ _LOCK = "lock"
 
 class RootFolder:
     @_open_files.copying()
+    @_machine.own_work("make a temporary folder")
     def __init__(self) -> None:
         parent = os.path.realpath(os.environ.get("TMPDIR") or "/tmp")
         _remove_abandoned(parent)

@@ -13,7 +13,7 @@ import types
 from importlib.machinery import PathFinder, SourceFileLoader
 from typing import Iterable
 
-from .._interpreter import _open_files, _versions
+from .._interpreter import _open_files, _reads, _versions
 from .._interpreter._imports import apply_patches, finder, is_installed
 from .._native import PACKAGE, native
 from ._initial_files import FILES_MAX, InitialFiles, read_input
@@ -34,6 +34,7 @@ class Loader(SourceFileLoader):
         real = original_module(self.path)
         if real is None:
             return code_of(self.path)
+        _reads.note_import(real)
         if _open_files.application:
             _open_files.application.mirror.modules[real] = self.path
         return _installed_code(fullname, real) if is_installed(real) else code_of(real)
@@ -73,7 +74,7 @@ def _compiled(path: str, source: bytes) -> types.CodeType:
 class Sources:
     """An application can import a module by a name in a text, as in `uvicorn.run("shop:app")`. So it is taken to use each of the
     user's modules and packages whose name is a word in its options, or in a module that it uses. That set is known before the run,
-    so it identifies a saved search and a sweep's campaign.
+    so it identifies a saved search and a sweep's campaign. A result folder gets only the modules that were imported.
     """
 
     def __init__(self, run: str, source: str, settings: Iterable[str], folder: str | None, fresh: Iterable[str]) -> None:
@@ -99,6 +100,7 @@ class Sources:
 
         if run.endswith(".py"):
             self._add_module(os.path.join(source, run))
+            _reads.note_import(os.path.abspath(os.path.join(source, run)))
         self._add_words(" ".join([run.removesuffix(".py"), *settings, *fresh]))
         for path in default_test_files(source) if self.runs_tests and not folder else ():
             self._add_module(path)
@@ -157,6 +159,8 @@ class Sources:
     def _add_module(self, path: str) -> None:
         if path not in self._modules:
             content = self._modules[path] = _contents[path] = read_input(path)
+            if not (self.initial_files and path.startswith(self.initial_files.folder + os.sep)):
+                native.note_named_module(os.fsencode(os.path.abspath(path)))
             self._add_words(content.decode(errors="replace"))
 
 

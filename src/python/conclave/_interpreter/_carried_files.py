@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import posix
 from typing import NamedTuple
 
 from ._warnings import note
@@ -20,7 +21,7 @@ _uses: dict[str, _Use] = {}  # the uses since the previous execution ended
 
 def _state(path: str) -> bytes | None:
     try:
-        found = os.stat(path)
+        found = posix.stat(path)  # os.stat() would count as a question of the run
     except (OSError, ValueError):
         return None
     return f"{found.st_mtime_ns} {found.st_size}".encode() if os.path.isfile(path) else None

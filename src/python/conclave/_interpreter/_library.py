@@ -115,6 +115,8 @@ class Library:
     def inputs(self) -> list[bytes]:
         """The user's modules, and the other files that were read and are not installed."""
         modules = [os.path.abspath(spec.origin or "") for spec in self._specs.values()]
+        for path in modules:
+            native.note_import(os.fsencode(path))
         return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not is_installed(path)]]
 
     def _import_random_if_named(self) -> None:

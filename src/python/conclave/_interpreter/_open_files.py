@@ -79,7 +79,7 @@ def note_database(path: object) -> None:
 def note_module(path: str) -> None:
     """Takes the absolute path of an imported file, which can be in a mirror, or an empty text."""
     if (real := with_real_paths(path)) and not real.startswith(private_folder):
-        _reads.note_read(real)
+        _reads.note_import(real)
 
 
 def note_listing(path: object) -> None:

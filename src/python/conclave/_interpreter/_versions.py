@@ -5,6 +5,8 @@ import sys
 import types
 from typing import Any, Iterator, Mapping
 
+from . import _reads
+
 # The standard library, and the modules that the interpreter has loaded by itself.
 _NOT_PACKAGES = {*sys.stdlib_module_names, *(name.partition(".")[0] for name in sys.modules)}
 
@@ -18,7 +20,8 @@ def versions(user_modules: Mapping[str, types.CodeType]) -> str:
     found = {f"{name} {attributes['__version__']}" for name in packages
              if "__version__" in (attributes := getattr(sys.modules.get(name), "__dict__", {}))}
     if packages:
-        found.update(_distributions_of(packages))
+        with _reads.paused():
+            found.update(_distributions_of(packages))
     return "\n".join(["%d.%d.%d" % sys.version_info[:3], *sorted(found)])
 
 

@@ -102,14 +102,19 @@ def _is_called_by_user() -> bool:
     return False
 
 
+def concealed(text: str) -> str:
+    """Replaces each value that the code has received from the shell by `$NAME`."""
+    return bytes(native.concealed(text.encode(errors="backslashreplace"))).decode(errors="backslashreplace")
+
+
 def note(kind: str, text: str) -> None:
     """It becomes a warning of the run."""
-    _noted[text] = kind
+    _noted[concealed(text)] = kind
 
 
 def remark(kind: str, text: str) -> None:
     """It becomes a note of the run, which `--strict` accepts."""
-    _remarks[text] = kind
+    _remarks[concealed(text)] = kind
 
 
 def checkpoint() -> Callable[[], None]:

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/machine_fault.hpp"
 #include "simulator/process/setup_error.hpp"
 #include "simulator/run/judge/expectations.hpp"
 
@@ -25,11 +26,13 @@ RunVerdict judge_trial_run(PreparedRun& run, TrialOptions options) {
   return verdict_of(report);
 }
 
-/// Returns what `judge` returns for the scenario's run, or `invalid` if the scenario cannot run here.
+/// Returns what `judge` returns for the scenario's run, or the reason why it cannot run here.
 template <class Judge>
 RunVerdict with_trial_run(const Scenario& scenario, const Judge& judge) try {
   PreparedRun run(scenario);
   return judge(run);
+} catch (const MachineFault& error) {
+  return {RunStatus::machine_fault, error.what()};
 } catch (const SetupError& error) {
   return {RunStatus::invalid, fmt::format("{}: error: {}", scenario.file.string(), error.what())};
 } catch (const PlatformError& error) {

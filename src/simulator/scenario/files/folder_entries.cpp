@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <fstream>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -63,6 +64,15 @@ const auto standard_stream_files = [] {
   return files;
 }();
 
+/// The canonical paths of note_opened_database().
+std::set<std::filesystem::path> opened_databases;
+
+bool is_opened_database(const std::filesystem::path& file) {
+  std::error_code failed;
+  const auto is_same = [&](const auto& database) { return std::filesystem::equivalent(database, file, failed); };
+  return std::ranges::any_of(opened_databases, is_same);
+}
+
 /// The database to which a file belongs if it has the name of a lock or a journal, or else the file itself.
 std::string name_of_owning_database(const std::filesystem::path& file) {
   std::string name = file.filename().string();
@@ -80,11 +90,7 @@ bool is_output_file(const std::filesystem::path& file) {
 
   const std::filesystem::path folder = file.parent_path();
   const std::string name = name_of_owning_database(file);
-  std::error_code failed;
-  // A database with both files is being written by a sweep. Opening and closing it here would release SQLite's locks.
-  const bool is_in_use = std::filesystem::exists(folder / ("." + name + ".lock"), failed) &&
-                         std::filesystem::exists(folder / (name + "-wal"), failed);
-  return is_in_use || name.ends_with(".submitted.json") || has_output_signature(folder / name);
+  return is_opened_database(folder / name) || name.ends_with(".submitted.json") || has_output_signature(folder / name);
 }
 
 bool holds_only_outputs(const std::filesystem::path& folder) {
@@ -95,6 +101,11 @@ bool holds_only_outputs(const std::filesystem::path& folder) {
 }
 
 }  // namespace
+
+void note_opened_database(const std::filesystem::path& file) {
+  std::error_code failed;
+  opened_databases.insert(std::filesystem::weakly_canonical(file, failed));
+}
 
 bool is_found_folder(const std::filesystem::path& folder) {
   return folder.parent_path().filename() / folder.filename() == kFoundFolder;

@@ -16,6 +16,9 @@ enum class EntryRole : std::uint8_t {
 
 /// Recognises outputs by their content, so all commands agree, whatever names their outputs have. Does not throw.
 EntryRole role_in_folder(const std::filesystem::path& entry);
+/// Keeps role_in_folder() from reading a sweep's database that this process uses. Closing it would release SQLite's
+/// locks.
+void note_opened_database(const std::filesystem::path& file);
 
 /// Where `conclave test` saves counterexamples by default.
 inline constexpr const char* kFoundFolder = "results/found";

@@ -9,6 +9,7 @@
 
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave {
 
@@ -48,11 +49,17 @@ void ApplicationOutputs::collect(const std::vector<Written>& files) {
   for (const auto& [size, file] : by_size) {
     std::ifstream stream;
     if (size <= bytes_left && kept_.size() < kKeptOutputFilesMax) stream.open(file->path, std::ios::binary);
-    if (stream.is_open()) {
-      kept_[file->name].assign(std::istreambuf_iterator<char>(stream), {});
-      bytes_left -= size;
-    } else {
+    if (!stream.is_open()) {
       left_out_.push_back(file->name);
+      continue;
+    }
+
+    std::string content(std::istreambuf_iterator<char>(stream), {});
+    if (!copies_data_ && concealed_values().occur_in(content)) {
+      withheld_.push_back(file->name);
+    } else {
+      kept_[file->name] = std::move(content);
+      bytes_left -= size;
     }
   }
 }
@@ -69,7 +76,7 @@ std::optional<Advisory> ApplicationOutputs::note(std::string_view subfolder) con
     text += fmt::format("; a run keeps at most {} readable files and {} MiB, so it has discarded {}",
                         kKeptOutputFilesMax, kKeptOutputBytesMax >> 20, first_file_names(left_out_));
   if (!withheld_.empty())
-    text += fmt::format("; only `--copy-data` keeps {}, because your data files can hold credentials",
+    text += fmt::format("; only `--copy-data` keeps {}, because your data files and variables can hold credentials",
                         first_file_names(withheld_));
 
   const std::size_t discarded = left_out_.size() + withheld_.size();

@@ -24,10 +24,10 @@ class ApplicationOutputs {
   struct Written {
     std::string name;  ///< the relative path under which it is kept
     std::filesystem::path path;
-    bool holds_data = false;  ///< it still has the content of one of the user's data files
+    bool holds_data = false;  ///< it stems from one of the user's files
   };
 
-  /// Unless `copies_data`, it withholds the files that hold the user's data.
+  /// Unless `copies_data`, it withholds the files that hold the user's data or a value from the shell.
   explicit ApplicationOutputs(bool copies_data);
   ~ApplicationOutputs();
   ApplicationOutputs(const ApplicationOutputs&) = delete;

@@ -1,6 +1,6 @@
 #include "simulator/scenario/python/python_reads.hpp"
 
-#include "simulator/scenario/files/file_identity.hpp"
+#include <algorithm>
 
 namespace conclave {
 
@@ -10,44 +10,69 @@ namespace {
 
 constexpr FileStamp kMissingStamp{};
 
+fs::path write_ahead_log_of(const fs::path& file) {
+  return file.native() + "-wal";
+}
+
 }  // namespace
 
-void PythonReads::note_read(const fs::path& file) {
-  if (!read_.contains(file) && !written_.contains(file)) read_.emplace(file, file_stamp(file));
+void PythonReads::note_question(const Question& question) {
+  const auto [entry, is_new] = asked_.try_emplace(question);
+  if (!is_new) return;
+
+  if (question.kind == QuestionKind::content || question.kind == QuestionKind::package) {
+    entry->second.stamp = file_stamp(question.subject);
+  } else if (question.kind == QuestionKind::listing) {
+    entry->second.names = listed_names(question.subject);
+  } else {
+    entry->second.answer = answer_to(question);
+  }
 }
 
 void PythonReads::note_write(const fs::path& file) {
-  written_.insert(file);
+  if (!written_.contains(file)) written_[file] = {file_stamp(file), file_stamp(write_ahead_log_of(file))};
 }
 
-void PythonReads::note_listing(const fs::path& folder) {
-  if (!listed_.contains(folder)) listed_.emplace(folder, visible_names_in(folder));
+bool PythonReads::is_unused_module(const fs::path& file) const {
+  return named_.contains(file) && !has_imported(file) && !asked_.contains({QuestionKind::content, file});
 }
 
-std::map<fs::path, std::string> PythonReads::identities(const std::function<bool(const fs::path&)>& is_selected) const {
-  std::set<fs::path> output_patterns;
-  for (const fs::path& file : written_) output_patterns.insert(pattern_of(file));
+std::set<fs::path> PythonReads::outputs() const {
+  std::set<fs::path> changed;
+  std::error_code failed;
+  for (const auto& [file, before] : written_) {
+    // A file that is missing again was temporary. The stamp of a folder changes with its entries.
+    const bool has_changed =
+        before.file == kMissingStamp || (file_stamp(file) != before.file && !fs::is_directory(file, failed));
+    const fs::path log = write_ahead_log_of(file);
+    const bool has_logged = file_stamp(log) != before.log && !fs::is_empty(log, failed) && !failed;
+    if (has_changed || has_logged) changed.insert(file);
+  }
+  return changed;
+}
 
-  std::map<fs::path, std::string> found;
-  for (const auto& [file, stamp] : read_) {
-    if (!is_selected(file)) continue;
+std::map<Question, std::string> PythonReads::answers() const {
+  const std::set<fs::path> changed = outputs();
+  std::map<Question, std::string> found;
+  for (const auto& [question, asked] : asked_) {
+    if (is_about_outputs(question, changed)) continue;
 
-    // A file that has appeared or vanished is a cache or a temporary file of the code.
-    const FileStamp now = file_stamp(file);
-    if (now != stamp && (written_.contains(file) || now == kMissingStamp || stamp == kMissingStamp)) continue;
-    try {
-      const std::string identity = identity_of_file(file);
-      found[file] = file_stamp(file) == stamp ? identity : "changed";
-    } catch (const InputError&) {
-      continue;  // a folder or a device, or a file that the code could not read either
+    std::string& answer = found[question] = asked.answer;
+    if (question.kind == QuestionKind::listing) {
+      answer = listing_answer(question.subject, asked.names);
+    } else if (answer.empty()) {
+      answer = answer_to(question);
+      if (file_stamp(question.subject) != asked.stamp) answer = outdated_answer(question.kind);
     }
-
-    const fs::path pattern = pattern_of(file);
-    const auto listing = listed_.find(file.parent_path());
-    if (listing != listed_.end() && !output_patterns.contains(pattern) && !found.contains(pattern))
-      found[pattern] = identity_of_names(pattern, listing->second);
   }
   return found;
+}
+
+bool is_about_outputs(const Question& question, const std::set<fs::path>& outputs) {
+  if (question.is_about_shell() || outputs.empty()) return false;
+  const fs::path subject = question.subject;
+  if (question.kind != QuestionKind::listing) return outputs.contains(subject);
+  return std::ranges::any_of(outputs, [&](const fs::path& output) { return could_list(subject, output); });
 }
 
 PythonReads& python_reads() {

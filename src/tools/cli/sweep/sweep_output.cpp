@@ -59,7 +59,8 @@ void check_sweep_output(const fs::path& target, const SweepSource& source, const
 
   InputPaths inputs = source.campaign ? paths_of(*source.campaign->inputs) : InputPaths();
   inputs.insert(inputs.end(), {source.database, submission_file(source.database)});
-  for (const RunInput& input : store.run_inputs()) inputs.push_back(RunInputs(plan).path_of(input));
+  for (const RunInput& input : store.run_inputs())
+    if (RunInputs::is_read_file(input)) inputs.push_back(RunInputs(plan).path_of(input));
   for (const fs::path& file : reference_files(plan)) inputs.push_back(file);
   check_output(target, OutputKind::other, inputs, option);
   check_inputs_of_points(target, plan, option);

@@ -90,7 +90,10 @@ class SweepConsole {
 
     if (!quiet_ && !state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
     if (!quiet_ && !options.shard) fmt::print("database  {}\n", options.database.string());
-    if (state.tally.without_results > 0 && !options.retry) fmt::print("`--retry` repeats the runs without results\n");
+    const std::uint64_t disturbed = state.tally.statuses.of(RunStatus::machine_fault);
+    if (disturbed > 0) fmt::print("the same command repeats {} with a machine fault\n", counted(disturbed, "run"));
+    if (state.tally.without_results > disturbed && !options.retry)
+      fmt::print("`--retry` repeats the runs without results\n");
     for (const auto& [name, hint] : state.missing_metrics)
       fmt::print(stderr, "conclave: error: {}\n", missing_metric_text(name, "", hint));
     return state.tally.without_results == 0 && state.missing_metrics.empty() ? kExitOk : kExitCheckFailed;

@@ -148,6 +148,7 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
     return written;
   }
   if (verdict->status == RunStatus::invalid) throw InvalidScenario(verdict->reason + "\n");
+  if (verdict->status == RunStatus::machine_fault) throw UserError(verdict->reason);
 
   WrittenRun written{*verdict};
   const Expect expect = expect_in(scenario.resolved).value_or(Expect());

@@ -113,7 +113,8 @@ std::string Where::impossible_value(const Condition& condition) {
   std::vector<std::string> values;
   if (name == "verdict") values = {"pass", "fail"};
   if (name == "status")
-    for (const std::string_view status : {kRunOk, kRunRefused, kRunCrashed, kRunTimedOut, kRunOutOfMemory})
+    for (const std::string_view status :
+         {kRunOk, kRunRefused, kRunCrashed, kRunTimedOut, kRunOutOfMemory, kRunMachineFault})
       values.emplace_back(status);
   const bool equality = condition.op == Operator::equal || condition.op == Operator::unequal;
   if (!equality || values.empty() || std::find(values.begin(), values.end(), condition.value) != values.end())

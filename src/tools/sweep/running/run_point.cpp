@@ -181,11 +181,12 @@ std::optional<Advisory> not_counted_note(const SortedJson& work) {
   return std::nullopt;
 }
 
-/// `used` gets the files that programs and Python code have read.
+/// `used` gets the files that external programs have read.
 RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenario& scenario, const InputRecord& files,
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
   std::string resolved = key_of_scenario(campaign, scenario, files);
   const ProgramFiles program_files(scenario);
+  python_reads().ask_for_compiled_reads();
 
   const HistogramRecording recording;  // The stored results then also serve a percentile that is added later.
   SortedJson results;
@@ -202,10 +203,10 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
     }
 
   RunVerdict verdict = run_trial(scenario, std::move(options));
+  if (scenario.python_inputs) figures.inputs = RunInputs(campaign.plan).entries_for(python_reads());
   if (!verdict.has_result()) return verdict;
 
   used = program_files.hashes();
-  if (scenario.python_inputs) used.merge(program_files.python_hashes());
   figures.resolved = std::move(resolved);
   keep_metrics(campaign.sweep.metrics, results, figures);
   figures.histograms = histograms_of(campaign.sweep.metrics, results, figures.metrics);

@@ -61,10 +61,11 @@ class SweepRunner {
       if (interrupt_asked || (workers_.idle() && held_.empty())) break;
       const std::vector<Workers::Ended> ended = workers_.wait();
       if (interrupt_asked) break;            // The signal may also have reached the programs of these runs.
-      if (!has_other_designs_) keep_busy();  // results are read and stored while the next runs are under way
+      keep_busy();                           // results are read and stored while the next runs are under way
       for (const Workers::Ended& each : ended) take(each);
+      settle_doubtful_runs();
       held_.release(Clock::now(), batch_);
-      if (Clock::now() - stored_at_ >= kStoredEvery || has_other_designs_) store_batch();
+      if (Clock::now() - stored_at_ >= kStoredEvery) store_batch();
       state_.left = schedule_.left() + unsearched_points_ * campaign_.sweep.repetitions;
       callbacks_.progress(state_);
     }
@@ -96,6 +97,7 @@ class SweepRunner {
         supersede_journals(submission->journals, campaign_.sweep.name);
       store.supersede_points(points_);
     }
+    store.checkpoint();
 
     store.each_run(
         [&](RunRecord&& run) {
@@ -168,7 +170,7 @@ class SweepRunner {
     if (resolved.empty()) return std::nullopt;
 
     if (store_)
-      for (RunRecord& run : store_->with_results_of(resolved))
+      for (RunRecord& run : store_->with_results_of(resolved, campaign_.sweep.points[task.point]))
         if (!inputs_.changed(run.inputs)) return std::move(run);
     if (std::optional<RunRecord> run = store_ ? run_with_other_metrics(*store_, task) : std::nullopt) {
       run->resolved = resolved;
@@ -189,7 +191,7 @@ class SweepRunner {
   }
 
   void keep_busy() {
-    while (!interrupt_asked && !workers_.full()) {
+    while (!interrupt_asked && !workers_.full() && doubtful_.empty()) {
       const std::optional<SweepTask> task = schedule_.next();
       if (!task && extend_search()) continue;
       if (!task) return;
@@ -212,17 +214,32 @@ class SweepRunner {
       return;
     }
 
-    const SweepTask task = task_of(ended.tag);
     std::map<std::string, std::string> missing;
     RunRecord run = record_of(ended, missing);
-    if (const RunInput* input = inputs_.changed(run.inputs)) stop_for_change(inputs_.path_of(*input).string());
+    hints_.merge(missing);
+    if (inputs_.changed(run.inputs)) {
+      doubtful_.emplace_back(task_of(ended.tag), std::move(run));
+    } else {
+      accept(task_of(ended.tag), std::move(run));
+    }
+  }
 
+  /// Python code that is still running may have changed the input, which would then be an output. So a run with a
+  /// changed input waits until the other runs have ended.
+  void settle_doubtful_runs() {
+    if (!campaign_.python_hashes.empty() && !workers_.idle()) return;
+    for (auto& [task, run] : std::exchange(doubtful_, {})) {
+      if (const RunInput* input = inputs_.changed(run.inputs)) stop_for_change(inputs_.path_of(*input).string());
+      accept(task, std::move(run));
+    }
+  }
+
+  void accept(SweepTask task, RunRecord run) {
     assign_run(campaign_, task, run);
     schedule_.done(task, campaign_.stop_value(run));
     state_.done++;
     count(run);
 
-    hints_.merge(missing);
     // A metric may belong to some points only, so each must have had its turn.
     if (tried_.insert(task.point).second && tried_.size() == points_.size())
       for (const auto& [name, hint] : hints_)
@@ -237,12 +254,17 @@ class SweepRunner {
   }
 
   void store_batch() {
-    if (batch_.empty() && store_) store_->require_file();
-    if (batch_.empty()) return;
-    if (const InputFile* file = campaign_.inputs->changed_file()) stop_for_change(file->name);
-    write(batch_);
-    batch_.clear();
-    stored_at_ = Clock::now();
+    if (!batch_.empty()) {
+      if (const InputFile* file = campaign_.inputs->changed_file()) stop_for_change(file->name);
+      write(batch_);
+      batch_.clear();
+      stored_at_ = Clock::now();
+    }
+
+    if (store_) {
+      store_->require_file();
+      store_->checkpoint();
+    }
   }
 
   void write(const std::vector<RunRecord>& runs) {
@@ -272,6 +294,7 @@ class SweepRunner {
   std::set<std::size_t> searched_;                                 ///< the points in the schedule
   std::size_t unsearched_points_ = 0;                              ///< the points that the search can still need
   std::map<std::size_t, std::vector<RunRecord>> unsearched_runs_;  ///< the stored runs of the other points
+  std::vector<std::pair<SweepTask, RunRecord>> doubtful_;          ///< See settle_doubtful_runs().
   std::vector<RunRecord> batch_;
   HeldRuns held_;
   Clock::time_point stored_at_;

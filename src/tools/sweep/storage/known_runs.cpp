@@ -19,6 +19,7 @@ void KnownRuns::read_database(const std::filesystem::path& file) {
   plan_is_current_ = stored.provenance.campaign() == campaign_.plan.provenance.campaign() &&
                      stored.repetitions == campaign_.plan.repetitions && plan_difference(campaign_, stored).empty();
   if (!plan_is_current_ || store.other_runs() > 0) database_of_others_ = file;
+  if (stored.provenance.campaign() == campaign_.plan.provenance.campaign()) inputs_.note_outputs(store.run_inputs());
   store.each_run_of(campaign_.plan, [&](RunRecord&& run) {
     if (!inputs_.changed(run.inputs)) add(std::move(run));
   });
@@ -26,12 +27,17 @@ void KnownRuns::read_database(const std::filesystem::path& file) {
 
 void KnownRuns::read_journals(const std::vector<std::filesystem::path>& files) {
   const Provenance& own = campaign_.plan.provenance;
+  std::vector<Journal> journals;
   for (const auto& file : files) {
     Journal journal = read_journal(file, &head_);
-    if (!journal.plan) continue;
-    const Provenance& from = journal.plan->provenance;
-    if (from.program != own.program) continue;
+    if (!journal.plan || journal.plan->provenance.program != own.program) continue;
+    if (journal.plan->provenance.content == own.content)
+      for (const RunRecord& run : journal.runs) inputs_.note_outputs(run.inputs);
+    journals.push_back(std::move(journal));
+  }
 
+  for (Journal& journal : journals) {
+    const Provenance& from = journal.plan->provenance;
     for (RunRecord& run : journal.runs) {
       if (inputs_.changed(run.inputs)) continue;
       if (from.metrics != own.metrics) {
@@ -116,7 +122,7 @@ const RunRecord* KnownRuns::with_results_of(const std::string& resolved) const {
 
 bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& run, bool retry) {
   const std::optional<std::uint64_t> repetition = campaign.plan.repetition_of(run.point, run.seed);
-  if (!repetition || (retry && !run.ok())) return false;
+  if (!repetition || (retry && !run.ok()) || run.status == kRunMachineFault) return false;
   const SweepTask task{run.point, static_cast<std::uint32_t>(*repetition)};
   if (!schedule.needs(task)) return false;
   schedule.done(task, campaign.stop_value(run));

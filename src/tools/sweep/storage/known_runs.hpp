@@ -69,8 +69,8 @@ class KnownRuns {
   bool plan_is_current_ = false;
 };
 
-/// Marks a finished run as done. Returns false if it does not count: the schedule does not need it, or it has no
-/// results and `retry` is set.
+/// Marks a finished run as done. Returns false if it does not count: the schedule does not need it, a fault of the
+/// machine has ended it, or it has no results and `retry` is set.
 bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& run, bool retry);
 
 /// The shards, from 1 to `count`, that still have runs to do.

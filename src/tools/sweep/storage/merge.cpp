@@ -143,7 +143,10 @@ class JournalMerger {
   }
 
   void store_runs(const SweepPlan& plan) {
-    RunInputs inputs(plan);
+    RunInputs inputs(plan, RunInputs::Variables::ignored);
+    for (const auto& [file, journal] : journals_)
+      if (is_current(journal))
+        for (const RunRecord& run : journal.runs) inputs.note_outputs(run.inputs);
     if (chosen_) inputs.supersede_stale_runs(store_);
 
     PointNumbers numbers;

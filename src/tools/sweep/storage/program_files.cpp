@@ -5,7 +5,6 @@
 
 #include "protocols/programs/opened_files.hpp"
 #include "simulator/scenario/files/file_identity.hpp"
-#include "simulator/scenario/python/python_reads.hpp"
 
 namespace conclave {
 
@@ -37,7 +36,6 @@ ProgramFiles::ProgramFiles(const Scenario& scenario) {
   }
 
   on_program_opens_file = [this](const fs::path& file, bool for_writing) { note(file, for_writing); };
-  python_reads().ask_for_compiled_reads();
 }
 
 ProgramFiles::~ProgramFiles() {
@@ -67,14 +65,6 @@ bool ProgramFiles::belongs_to_user(const fs::path& file) const {
   if (in_folder == folder_.end() && folder_.has_relative_path()) return true;
   return std::none_of(kSystemFolders.begin(), kSystemFolders.end(),
                       [&](std::string_view system) { return file.native().starts_with(system); });
-}
-
-std::map<fs::path, std::string> ProgramFiles::python_hashes() const {
-  // Installed packages are not noted at all, so a hidden folder of the project holds the user's own data.
-  return python_reads().identities([&](const fs::path& file) {
-    const bool is_in_project = folder_.has_relative_path() && std::ranges::mismatch(folder_, file).in1 == folder_.end();
-    return is_in_project || belongs_to_user(file);
-  });
 }
 
 std::map<fs::path, std::string> ProgramFiles::hashes() const {

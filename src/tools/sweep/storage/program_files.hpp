@@ -1,7 +1,6 @@
-// The user's files that the programs and the Python code of one run read: scripts, imported modules, data.
+// The user's files that the external programs of one run read: scripts, imported modules, data.
 //
-// A file above 2 GiB counts by its size and the time of its last write. For Python code, a file that it failed to open
-// counts too, and so does a new file beside those that it found by listing a folder.
+// A file above 2 GiB counts by its size and the time of its last write.
 #pragma once
 
 #include <filesystem>
@@ -26,8 +25,6 @@ class ProgramFiles {
 
   /// The identity_of_file() by canonical path. A file that changed after it was opened gets one that no file has.
   std::map<std::filesystem::path, std::string> hashes() const;
-  /// The same for Python code, whose paths keep their links, so that a link to another file is a change too.
-  std::map<std::filesystem::path, std::string> python_hashes() const;
 
  private:
   void note(const std::filesystem::path& opened, bool for_writing);

@@ -37,11 +37,12 @@ void store_verdict(const RunVerdict& verdict, RunRecord& run) {
 
 RunVerdict stored_verdict(const RunRecord& run) {
   using enum RunStatus;
-  const RunStatus status = run.ok()                        ? (run.verdict == "pass" ? passed : failed)
-                           : run.status == kRunRefused     ? invalid
-                           : run.status == kRunTimedOut    ? timed_out
-                           : run.status == kRunOutOfMemory ? out_of_memory
-                                                           : crashed;
+  const RunStatus status = run.ok()                         ? (run.verdict == "pass" ? passed : failed)
+                           : run.status == kRunRefused      ? invalid
+                           : run.status == kRunTimedOut     ? timed_out
+                           : run.status == kRunOutOfMemory  ? out_of_memory
+                           : run.status == kRunMachineFault ? machine_fault
+                                                            : crashed;
   return {.status = status,
           .reason = run.reason,
           .seed = run.seed,

@@ -16,6 +16,7 @@ inline constexpr std::string_view kRunRefused = "refused";     ///< the scenario
 inline constexpr std::string_view kRunCrashed = "crashed";     ///< a signal, or a fault of Conclave's own
 inline constexpr std::string_view kRunTimedOut = "timed out";  ///< killed at the time limit
 inline constexpr std::string_view kRunOutOfMemory = "out of memory";  ///< killed at the memory limit
+inline constexpr std::string_view kRunMachineFault = "machine fault";  ///< a full disk or the like; see MachineFault
 
 struct Metric {
   std::string name;
@@ -26,8 +27,9 @@ struct Metric {
 };
 
 /// A file that a run used and that is not part of its campaign's identity, such as a module that a program imported.
+/// For Python code, it is a question with its answer, or a file that the run has changed; see RunInputs.
 struct RunInput {
-  std::string path;  ///< relative to the scenario's folder
+  std::string path;  ///< relative to the scenario's folder, or absolute
   std::string hash;
   bool operator==(const RunInput&) const = default;
   auto members() { return std::tie(path, hash); }

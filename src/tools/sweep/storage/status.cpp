@@ -77,7 +77,7 @@ std::string advice_for_other_plan(const Campaign& campaign, const SweepPlan& sto
 SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std::filesystem::path& database) {
   SweepPlan stored = store.plan();
   std::string difference = plan_difference(campaign, stored);
-  RunInputs inputs(campaign.plan);
+  RunInputs inputs(campaign.plan, RunInputs::Variables::ignored);
   const std::vector<RunInput> used = store.run_inputs();
   if (const RunInput* changed = difference.empty() ? inputs.changed(used) : nullptr)
     difference = fmt::format("another version of {}", inputs.path_of(*changed).string());

@@ -20,6 +20,7 @@
 #include "core/text/json.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/scenario/files/file_kind.hpp"
+#include "simulator/scenario/files/folder_entries.hpp"
 #include "tools/sweep/statistics/stop_rule.hpp"
 #include "tools/sweep/storage/earlier_zeros.hpp"
 #include "tools/sweep/storage/writer_lock.hpp"
@@ -182,8 +183,9 @@ std::string explained(const fs::path& file, const SQLite::Exception& error) {
       : code == SQLITE_FULL || code == SQLITE_IOERR ? ": is the disk full? Stored runs are safe; run the command again"
       : code == SQLITE_READONLY                     ? ": the database cannot be written"
       : code == SQLITE_NOTADB                       ? ": choose another file with --db"
-      : code == SQLITE_CORRUPT ? ": the database is damaged: `sqlite3 FILE .recover` saves what can be read"
-                               : "";
+      : code == SQLITE_CORRUPT
+          ? ": the database is damaged, or was copied without FILE-wal: `sqlite3 FILE .recover` saves what can be read"
+          : "";
   return fmt::format("{}: {}{}", file.string(), error.what(), advice);
 }
 
@@ -192,9 +194,9 @@ std::string explained(const fs::path& file, const SQLite::Exception& error) {
 bool is_network_file_system(const fs::path& folder) {
   struct statfs status {};
   if (::statfs(folder.empty() ? "." : folder.c_str(), &status) != 0) return false;
-  // NFS, CIFS, SMB2, Lustre, GPFS, BeeGFS, Ceph, AFS, FUSE (whatever is behind it).
+  // NFS, CIFS, SMB2, Lustre, GPFS, BeeGFS, Ceph, AFS, FUSE (whatever is behind it), 9p.
   constexpr std::uint32_t kShared[] = {0x6969,     0xff534d42, 0xfe534d42, 0x0bd00bd0, 0x47504653,
-                                       0x19830326, 0x00c36400, 0x5346414f, 0x65735546};
+                                       0x19830326, 0x00c36400, 0x5346414f, 0x65735546, 0x01021997};
   for (const std::uint32_t type : kShared)
     if (static_cast<std::uint32_t>(status.f_type) == type) return true;
   return false;
@@ -216,6 +218,7 @@ struct Store::Parts {
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
   bool has_whole_results = false;
   bool has_announced_wait = false;
+  std::int64_t last_earlier_run = 0;  ///< the highest ID of a run when the file was opened
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -325,6 +328,7 @@ struct Store::Parts {
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
+    note_opened_database(file);
     const auto has_table = [this](const char* name) { return database->tableExists(name); };
     const auto later_tables = {"run_results", "run_advisories", "missed_expectations", "run_settings"};
     if (writing && !std::ranges::all_of(later_tables, has_table)) migrate();
@@ -339,6 +343,7 @@ struct Store::Parts {
 
     if (writing && !has_table("run_histograms")) transact([&] { database->exec(kHistograms); });
     has_histograms = has_table("run_histograms");
+    last_earlier_run = database->execAndGet("SELECT coalesce(max(id), 0) FROM runs").getInt64();
   }
 
   void migrate() {
@@ -357,6 +362,9 @@ struct Store::Parts {
         database->exec(fmt::format("PRAGMA application_id={}; PRAGMA user_version={}", kApplicationId, kStoreSchema));
       });
     }
+    if (is_empty() && database->execAndGet("PRAGMA journal_mode").getString() == "wal")
+      throw StoreError(
+          fmt::format("{0}: this database is empty without its write-ahead log; copy {0}-wal with it", file.string()));
     if (pragma("application_id") != kApplicationId)
       throw StoreError(
           fmt::format("{}: this is not a database of sweeps; choose another file with --db", file.string()));
@@ -765,6 +773,10 @@ std::string Store::version() const {
   return parts_->guarded([&] { return parts_->meta("version"); });
 }
 
+void Store::checkpoint() {
+  parts_->guarded([&] { parts_->database->exec("PRAGMA wal_checkpoint(PASSIVE)"); });
+}
+
 void Store::require_file() {
   if (parts_->has_moved()) save_copy_and_fail({});
 }
@@ -887,14 +899,18 @@ void Store::each_run_of(const SweepPlan& plan, const std::function<void(RunRecor
   });
 }
 
-std::vector<RunRecord> Store::with_results_of(const std::string& resolved) const {
+std::vector<RunRecord> Store::with_results_of(const std::string& resolved, const Point& point) const {
+  const std::string condition = fmt::format(
+      "WHERE r.id IN (SELECT run FROM notes WHERE resolved = ?) AND r.id <= {} ORDER BY parameters, r.id DESC",
+      parts_->last_earlier_run);
+  const std::string own = parameters_json(point);
+
   std::vector<RunRecord> found;
   parts_->guarded([&] {
-    parts_->visit_runs("WHERE r.id IN (SELECT run FROM notes WHERE resolved = ?) ORDER BY r.id DESC", resolved,
-                       [&](RunRecord&& run, const std::string&) {
-                         run.resolved = resolved;
-                         found.push_back(std::move(run));
-                       });
+    parts_->visit_runs(condition, resolved, [&](RunRecord&& run, const std::string& parameters) {
+      run.resolved = resolved;
+      found.insert(parameters == own ? found.begin() : found.end(), std::move(run));
+    });
   });
   return found;
 }

@@ -52,6 +52,9 @@ class Store {
   /// Adds runs, all or none; a run that is there is replaced, unless by one without results. Throws StoreError,
   /// also as require_file() does; the copy then has these runs too.
   void add(const std::vector<RunRecord>& runs);
+  /// Moves the write-ahead log into the file, as far as readers allow, so that the file alone has the runs after a
+  /// kill. It syncs the disk if the log has anything new.
+  void checkpoint();
   /// If the file was removed, renamed or replaced since it was opened, saves a copy of it under a new name, and throws
   /// a StoreError that names the copy.
   void require_file();
@@ -75,7 +78,9 @@ class Store {
   /// Calls visit for each run that belongs to the campaign and to a point of `plan`, which need not be the current one.
   void each_run_of(const SweepPlan& plan, const std::function<void(RunRecord&&)>& visit) const;
   /// The runs of any sweep that were made of this, see RunRecord::resolved. Their places are those in their own sweeps.
-  std::vector<RunRecord> with_results_of(const std::string& resolved) const;
+  /// Those of `point` come first. Runs that this object has added are left out, so that the result does not depend on
+  /// the order in which runs end.
+  std::vector<RunRecord> with_results_of(const std::string& resolved, const Point& point) const;
   /// The run with this RunRecord::results_key, if its whole results are stored.
   std::optional<RunRecord> with_whole_results(const std::string& results_key) const;
   std::size_t points_without_runs() const;

@@ -21,10 +21,6 @@ class WriterLock {
     Descriptor& operator=(const Descriptor&) = delete;
   };
 
-  void lock_name(const std::filesystem::path& database);
-  void lock_file(const std::filesystem::path& database);
-
-  Descriptor name_;  ///< `.NAME.lock`, which holds the writer's process ID; earlier versions know only this lock
   Descriptor file_;  ///< the database itself, which all its links share
 };
 

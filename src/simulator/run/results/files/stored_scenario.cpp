@@ -11,6 +11,7 @@
 #include "simulator/scenario/files/input_files.hpp"
 #include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_application.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/results/run_folder.hpp"
 
@@ -57,10 +58,6 @@ std::set<fs::path> platform_bundle(const Platform& platform) {
   return files;
 }
 
-bool is_code_file(const fs::path& file) {
-  return file.extension() == ".py" || file.extension() == ".pyc" || file.extension() == ".so";
-}
-
 /// The files that the loader has read because the scenario names them one by one.
 std::set<fs::path> files_named_in(Value& resolved, const Scenario& scenario) {
   std::set<fs::path> files;
@@ -99,18 +96,22 @@ void mark_sampled_faults(Value& resolved, const std::vector<std::string>& drawn)
 }  // namespace
 
 StoredScenario::StoredScenario(const Scenario& scenario, Value resolved, const fs::path& folder, bool copies_data) {
+  // A folder that is run again in its place keeps its inputs, of which it may have the only copy.
+  std::error_code ignored;
+  const fs::path own_copies = fs::weakly_canonical(fs::absolute(folder, ignored), ignored) / kInputCopies;
+
   PythonBundle python = python_bundle(scenario);
   Bundle &seen = python.files, &withheld = python.hidden;
   const Bundle named = files_named_in(resolved, scenario);
   std::erase_if(withheld, [&](const fs::path& file) { return named.contains(file); });
   note_withheld(withheld, "hidden files can hold credentials");
 
-  // A folder that is run again in its place keeps its data, of which it may have the only copy.
-  std::error_code ignored;
-  const fs::path own_copies = fs::weakly_canonical(fs::absolute(folder, ignored), ignored) / kInputCopies;
+  std::erase_if(seen, [&](const fs::path& file) {
+    return python_reads().is_unused_module(file) && !lies_below(file, own_copies);
+  });
   Bundle data;
   for (const fs::path& file : seen)
-    if (!copies_data && !is_code_file(file) && !named.contains(file) && !withheld.contains(file) &&
+    if (!copies_data && !python_reads().has_imported(file) && !named.contains(file) && !withheld.contains(file) &&
         !lies_below(file, own_copies))
       data.insert(file);
   note_withheld(data, "data files can hold credentials, so only `--copy-data` copies them");

@@ -1,6 +1,6 @@
 // The scenario as a run folder holds it: resolved, and with copies of its small inputs under relative paths.
 //
-// Files that find each other by relative paths are a bundle: Python modules with their data, or a platform with its
+// Files that find each other by relative paths are a bundle: imported modules with their data, or a platform with its
 // profiles. A bundle keeps its layout, and is copied whole or not at all. The exception is the data of Python code,
 // which can hold secrets. It is only listed, and the scenario then names the originals of that bundle.
 //

@@ -19,8 +19,8 @@ std::string_view name_of(AdvisoryLevel level) {
 }
 
 std::string_view name_of(RunStatus status) {
-  static constexpr std::array kNames{"passed",    "failed",        "invalid",    "crashed",
-                                     "timed out", "out of memory", "interrupted"};
+  static constexpr std::array kNames{"passed",    "failed",        "invalid",     "crashed",
+                                     "timed out", "out of memory", "interrupted", "machine fault"};
   return kNames.at(static_cast<std::size_t>(status));
 }
 

@@ -82,7 +82,16 @@ inline constexpr std::string_view kExpectCheck = "expect";
 std::string missed_values_text(const std::vector<ExpectationResult>& expectations);
 
 /// A run passes, fails, or has no result for one of the other reasons.
-enum class RunStatus : std::uint8_t { passed, failed, invalid, crashed, timed_out, out_of_memory, interrupted };
+enum class RunStatus : std::uint8_t {
+  passed,
+  failed,
+  invalid,
+  crashed,
+  timed_out,
+  out_of_memory,
+  interrupted,
+  machine_fault
+};
 /// Returns a name such as "timed out".
 std::string_view name_of(RunStatus status);
 
