@@ -9,7 +9,7 @@ from support import OK, PROJECT, CliTest
 
 SCENARIO = f"""\
 agents:
-  - {{ group: n, program: [{sys.executable}, echo.py], speaks: maelstrom }}
+  - {{ group: n, program: [{sys.executable}, ./echo.py], speaks: maelstrom }}
   - {{ group: c, stack: [maelstrom_client], maelstrom_client: {{ workload: echo, rate: 5, time_limit: 1s }} }}
 """
 ECHO = """\
