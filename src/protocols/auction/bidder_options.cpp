@@ -54,7 +54,10 @@ const ParamTable& BidderMember::params() {
 const ParamTable& BidderOptions::params() {
   static const auto table =
       Params<BidderOptions>()
-          .add("capacity", &BidderOptions::capacity, "auctions and contracts that it serves at once", {.least = 1})
+          .add("capacity", &BidderOptions::capacity,
+               "auctions and contracts that it serves at once; by default its `cores`, or 1 with `caller`",
+               {.least = 1})
+          .derived()
           .add("cost_least", &BidderOptions::cost_least,
                "minimum of its cost, which is sampled uniformly for each task")
           .only_if("costs is not given and caller is not given")

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/estimate.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/variants.hpp"
 
@@ -19,6 +21,27 @@ inline const Value* auctioneer_option(const NetworkEstimate& estimate, const Gro
     for (const Value::Entry& option : layer->entries)
       if (is_version_of(option.key, "auctioneer")) options = &option.value;
   return options && options->is_map() ? options->find(key) : nullptr;
+}
+
+/// The number of contracts that the bidders of the group's auctioneer can hold together. A bidder of a user's protocol
+/// counts with one.
+inline std::uint64_t invited_capacity(const NetworkEstimate& estimate, const Roster& roster, const Group& group) {
+  const Value* invited = auctioneer_option(estimate, group, "bidders");
+  if (!invited) return 0;
+
+  std::uint64_t total = 0;
+  for (const Value& name : invited->is_list() ? invited->items : std::vector{*invited}) {
+    const Group* bidders = roster.find(name.text);
+    if (!bidders) continue;
+    const Value* options = version_options(estimate, name.text, "bidder");
+    const Value* members = options ? options->find("members") : nullptr;
+    const std::uint32_t usual = option_in<std::uint32_t>(options, "capacity").value_or(1);
+    for (std::size_t rank = 0; rank < bidders->agents.count; rank++) {
+      const Value* own = members && rank < members->items.size() ? &members->items[rank] : nullptr;
+      total += option_in<std::uint32_t>(own, "capacity").value_or(usual);
+    }
+  }
+  return total;
 }
 
 /// Whether the group's auctioneer has `records: per_task`.

@@ -6,6 +6,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/variants.hpp"
 #include "protocols/auction/bidder_options.hpp"
+#include "protocols/auction/bidding/default_capacity.hpp"
 
 namespace conclave {
 
@@ -25,7 +26,7 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
     const AgentRange agents = deployment.roster.find(group)->agents;
     const ComputeSpeed host = deployment.estimate.of(agents).speed;
 
-    std::uint32_t capacity = option_in<std::uint32_t>(bidder, "capacity").value_or(plain.capacity);
+    std::uint32_t capacity = highest_capacity(bidder, deployment.estimate.of(agents));
     ComputeSpeed speed = option_in<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
     if (const Value* members = bidder ? bidder->find("members") : nullptr)
       for (const Value& member : members->items) {

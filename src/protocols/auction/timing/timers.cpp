@@ -11,6 +11,7 @@
 #include "core/roster.hpp"
 #include "core/text/wording.hpp"
 #include "core/variants.hpp"
+#include "protocols/auction/bidding/default_capacity.hpp"
 #include "protocols/auction/timing/task_limits.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
@@ -218,8 +219,8 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
   for (const std::string& group : options.bidders.names) {
     const Value* bidder = version_options(deployment.estimate, group, "bidder");
-    if (!bidder || !bidder->find("members")->items.empty() || std::stoull(bidder->find("capacity")->text) >= open)
-      return;
+    if (!bidder || !bidder->find("members")->items.empty()) return;
+    if (highest_capacity(bidder, deployment.estimate.of(deployment.roster.find(group)->agents)) >= open) return;
   }
 
   derivation.warn("bid_window", fmt::format("is {} and a request comes every {}, so a bidder needs `capacity: {}` to "

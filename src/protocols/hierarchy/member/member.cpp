@@ -46,6 +46,7 @@
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
+#include "protocols/hierarchy/member/seller_places.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/elector.hpp"
@@ -57,7 +58,7 @@ namespace conclave {
 
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
-      profile_(own_profile(options, deployment)),
+      profile_(with_seller_places(own_profile(options, deployment), options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
@@ -90,7 +91,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
   if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
 
-  derive_cores(options, deployment, derivation);
+  if (!sells_work(deployment.estimate, deployment.group)) derive_cores(options, deployment, derivation);
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
