@@ -17,7 +17,7 @@ namespace conclave {
 namespace {
 /// Bidding in rounds ends here unless the scenario says otherwise.
 constexpr Duration kWindowMost = std::chrono::hours(1);
-/// Bidding in rounds for a lot takes at most this part of the time until a task is due.
+/// Bidding in rounds takes at most this part of the time until a task is due.
 constexpr double kBiddingsUntilDue = 4;
 /// An auction that may last longer is a mistake, and the end of time is near.
 constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
@@ -380,14 +380,17 @@ constexpr const char* kShortestWindowHelp =
     "`thinking`";
 constexpr const char* kDataWithinHelp =
     "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
-    "the data of all contracts at once, plus the time to compute a result again, up to 1min, and at least twice the "
+    "the data of all contracts that the workload can have open, plus the time to compute a result again, up to 1min, "
+    "and at least twice the "
     "time for a whole lot. Each further call for a task multiplies it by 4, up to 1min. In `auctioned`, an estimate "
     "for the data of each task is added";
 constexpr const char* kRiskAversionHelp =
-    "score that is subtracted for a certain total loss. For scores in money, by default a thousandth of `scales.cost`";
+    "score that is subtracted for a certain total loss. For scores in money, by default 0.000001, which only "
+    "breaks ties";
 constexpr const char* kEpsilonHelp =
     "for bertsekas: the minimum price decrement. By default a thousandth of the highest `reserve`, or a hundredth of "
-    "`scales.cost` if that is less and no task has `due`";
+    "the highest cost of a bidder if that is less and no task has `due`. So it depends on other tasks, and on bidders "
+    "that never win";
 constexpr const char* kRecordsHelp =
     "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
     "`per_bidder` by default";
@@ -658,9 +661,9 @@ Duration AuctioneerOptions::bidding_most() const {
   const std::uint64_t decrements = (reserves + reserves / 100) / epsilon.millionths;  // with 1% for lost bids
   const double rounds = static_cast<double>(decrements) + PriceRounds::kQuietRounds + 1;
   double most = static_cast<double>(kWindowMost / round);
-  // The prices of a lot can fall for so long that no time would be left for the work, or for another call.
+  // Prices can fall for so long that no time would be left for the work, or for another call.
   for (const TaskOptions& task : tasks)
-    if (lot > 1 && task.due)
+    if (task.due)
       most = std::min(most, std::max(static_cast<double>((*task.due - task.earliest) / round) / kBiddingsUntilDue,
                                      PriceRounds::kQuietRounds + 2.0));
   return round * static_cast<std::int64_t>(std::clamp(rounds, 1.0, std::max(1.0, most)));

@@ -151,7 +151,9 @@ Time AuctionRetries::next_call_after_backoff(Time now, std::uint64_t task) {
 
   Time& free_at = retries_free_at_[doublings];
   const Time again = std::max(now + backed_off(context_.options.call_again, doublings), free_at);
-  free_at = again + context_.times.usual_bidding() + context_.options.answer_within * 2;
+  // An award and its answer take less than the bidding. `answer_within` is only their timeout, and can be far longer.
+  const Duration bidding = context_.times.usual_bidding();
+  free_at = again + bidding + 2 * std::min(bidding, context_.options.answer_within);
   return again;
 }
 

@@ -181,7 +181,32 @@ Duration longest_work_with_result(const AuctioneerOptions& options, const TaskLi
   return longest;
 }
 
-/// A transfer may share its link with those of all other contracts. Its bidder also sends a cut result again, for
+/// The time for the data of all contracts whose transfers can overlap. Those are the tasks that are offered while one
+/// task waits for its call, is computed and is transferred, unless the bidders can hold fewer.
+Duration overlapping_transfers_time(const AuctioneerOptions& options, const Deployment& deployment,
+                                    const PathEstimate& path, const TaskLimits& limits, std::uint64_t bytes) {
+  const auto time_for = [&](std::uint64_t contracts) {
+    return std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
+  };
+  const OfferedLoad* load = offered_load(deployment.estimate, deployment.group.agents);
+  if (!load || sells_work(deployment.estimate, deployment.group)) return time_for(limits.capacity());
+
+  Duration lifetime{};
+  for (const TaskOptions& task : options.tasks)
+    lifetime = std::max(lifetime, task.earliest + limits.within(task, task.operations.flops));
+
+  // Longer transfers let more tasks arrive, so the number grows until it is consistent with its own time.
+  std::uint64_t contracts = 1;
+  while (time_for(contracts) < kPlainDataWithin) {
+    const std::uint64_t requests = load->most_for_one_agent(lifetime + 2 * time_for(contracts));
+    const std::uint64_t open = std::min(std::min(requests, limits.capacity()) * options.lot, limits.capacity());
+    if (open <= contracts) break;
+    contracts = open;
+  }
+  return time_for(contracts);
+}
+
+/// A transfer may share its link with those of other contracts. Its bidder also sends a cut result again, for
 /// which the timeout leaves some time. A result is worth waiting for as long as it would take to compute it again.
 void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                       Derivation& derivation) {
@@ -193,9 +218,7 @@ void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, 
   // The estimate does not know the rate of a connection that loses segments.
   if (!derivation.given("data_within") && path.segment_loss.lasting == 0) {
     const TaskLimits limits(options, deployment);
-    const std::uint64_t contracts = limits.capacity();
-    const Duration shared =
-        std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
+    const Duration shared = overlapping_transfers_time(options, deployment, path, limits, bytes);
     const Duration recomputation = std::min(longest_work_with_result(options, limits), kPlainDataWithin);
     const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions + recomputation;
     options.data_within = std::min(rounded_up(wanted), kPlainDataWithin);
