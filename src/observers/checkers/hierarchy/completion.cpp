@@ -9,7 +9,8 @@
 // A job may also take twice its first prediction, which knows its roles, memory and data. Later predictions do not
 // count, or a hierarchy that degrades would extend its own deadline. If the members predict nothing, the time of all
 // tasks in turn takes the place of a prediction. No prediction knows the contractors of members that sell their tasks,
-// so each sale counts with the time that it has taken. The checkers of the auction bound that time.
+// so each sale counts with the time that it has taken. That leaves out the excess of broken contracts
+// (overlong_contracts.hpp), and the checkers of the auction bound the rest.
 //
 // A job that is cancelled, has expired or is refused has ended then, without a result. It is no evidence of service.
 // A job that was abandoned at its first failure is evidence only if the task itself was at fault, because a dead
@@ -48,6 +49,7 @@
 #include "observers/checkers/busy_workers.hpp"
 #include "observers/checkers/hierarchy/call_time.hpp"
 #include "observers/checkers/hierarchy/cancelled_jobs.hpp"
+#include "observers/checkers/hierarchy/overlong_contracts.hpp"
 #include "observers/checkers/job_name.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
@@ -257,6 +259,7 @@ class Completion final : public Checker, public EndDemand {
   EventKinds interests() const override { return work_->interests(); }
   bool reads_record(const RecordType& kind) const override {
     return work_.reads_record(kind) || CallTime::reads_record(kind) ||
+           (!sellers_.empty() && OverlongContracts::reads_record(kind)) ||
            is_kind_among<TaskStarted, TaskResumed, TaskFinished, TaskPreempted, TaskStopped, TaskCreated, TaskSettled,
                          JobSubmitted, JobStarted, JobFinished, JobAccepted, JobStopped, PerformancePredicted,
                          EstimateExceeded, FallbackExecuted, ProfileDeclared, JobAbandoned, Suspected>(kind);
@@ -444,10 +447,15 @@ class Completion final : public Checker, public EndDemand {
       with_demand(task->job, [&](JobDemand& demand) { has_unplanned_work_ |= demand.on_fallback(task->task); });
     if (const auto* task = record.as<TaskCreated>())
       with_demand(task->job, [&](JobDemand& demand) { demand.on_created(task->task); });
-    if (const auto* task = record.as<TaskFinished>())
+    if (const auto* task = record.as<TaskFinished>(); task && !is_seller(event.agent))
       with_demand(task->job, [&](JobDemand& demand) { demand.on_finished(task->task, task->elapsed); });
-    if (const auto* task = record.as<TaskFinished>(); task && is_seller(event.agent))
-      with_demand(task->job, [&](JobDemand& demand) { demand.on_sold(task->task, task->elapsed); });
+    if (is_seller(event.agent)) {
+      overlong_.observe(event.agent, event.time, record);
+      if (const auto* task = record.as<TaskFinished>()) {
+        const Duration earned = task->elapsed - overlong_.excess_since(event.time - task->elapsed);
+        with_demand(task->job, [&](JobDemand& demand) { demand.on_sold(task->task, earned); });
+      }
+    }
     if (const auto* task = record.as<EstimateExceeded>())
       with_demand(task->job, [&](JobDemand& demand) { demand.on_exceeded(task->task, task->excess); });
   }
@@ -645,6 +653,7 @@ class Completion final : public Checker, public EndDemand {
   const std::optional<std::uint32_t> failed_most_;
   const Duration start_up_;
   const std::vector<AgentRange> sellers_;
+  OverlongContracts overlong_;
   bool has_unplanned_work_;  ///< a task was created, or can be sold or exceed its estimate
   bool awaits_predictions_ = false;
   std::map<std::uint64_t, Job> jobs_;
