@@ -31,8 +31,6 @@ class Attacks(AllocationTest):
             def earned(faults):
                 strategy = "truthful" if options["mechanism"] == "first_score" else "equilibrium"
                 document = market(options, {"strategy": strategy}, faults, requests=15)
-                if options["mechanism"] == "bertsekas":  # A ring with outsiders cannot act in its rounds.
-                    document["expect"] = {"warnings": ["optional idle_behaviour"]}
                 by_bidder = self.run_document(document)["outcome"]["auction"]["earned"]
                 return [by_bidder.get(f"bidder[{rank}]", 0) for rank in range(4)]
 
@@ -40,13 +38,18 @@ class Attacks(AllocationTest):
                 alone = earned([])
                 self.assertGreaterEqual(sum(earned([ring("bidder[0..1]")])[:2]), sum(alone[:2]) - 1e-6)
                 gain = sum(earned([ring("bidder")])) - sum(alone)
-                self.assertGreaterEqual(gain, 0 if options == {"mechanism": "bertsekas", "lot": 2} else 15 * 40)
+                self.assertGreaterEqual(gain, 15 * 40)
 
     def test_a_ring_is_represented_by_its_best_admissible_member(self):
         bidder = {"members": [{"cost": 10, "quality": 0.4}, {"cost": 20, "quality": 0.9}, {"cost": 30, "quality": 0.9}]}
         for options in ({"mechanism": "second_price", "tasks": [{"quality_least": 0.5}]},
                         {"mechanism": "second_score", "criteria": {"cost": {}, "quality": {"worth": 100}}}):
             self.assertEqual({"bidder[1]": 800}, self.outcome(options, bidder, [ring("bidder")])["earned"])
+
+    def test_a_ring_in_rounds_is_paid_almost_the_cost_of_the_best_outsider(self):
+        for lot, earned in (1, 10 * (40 - 10)), (2, 10 * (2 * 40 - 10 - 20)):
+            outcome = self.outcome({"mechanism": "bertsekas", "lot": lot}, with_costs(20, 10, 40, 50), [ring("bidder[0..1]")])
+            self.assertAlmostEqual(earned, sum(outcome["earned"].values()), delta=0.01 * earned)
 
     def test_a_stated_share_is_asked_for_despite_outsiders(self):
         faults = [ring("bidder[0..1]", share=0.25)]

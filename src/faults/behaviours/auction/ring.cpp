@@ -5,16 +5,17 @@
 //
 // Where the price that is paid is somebody else's, the best member bids truly: the ring gains by the rivals that are
 // missing. Where it is its own, the ring asks for a share of the reserve. By default it does so only if nobody can
-// undercut it, because its members would otherwise earn less than alone.
+// undercut it, because its members would otherwise earn less than alone. In rounds it needs no share: its members leave
+// each other's tasks alone, and lower a price only as far as an outsider forces them to.
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
-#include "core/faults/attacked_roles.hpp"
 #include "core/units.hpp"
 #include "faults/behaviours/auction/accomplices.hpp"
+#include "faults/behaviours/auction/attacked_roles.hpp"
 #include "faults/behaviours/auction/bidding.hpp"
 #include "faults/behaviours/auction/ring_choice.hpp"
 #include "words/auction/configured_market.hpp"
@@ -75,6 +76,8 @@ class Ring final : public Behaviour {
       pacts_[name].offers.emplace(from, offer->offers);
       return agree(view, name, false, out);
     }
+    if (const auto* quote = received_in<PriceQuote>(input); quote && acts(view))
+      return on_quote(view, std::get<Message>(input).from, *quote, out);
     if (const auto* call = received_in<CallForBids>(input))
       pacts_[{std::get<Message>(input).from, call->auction}].call =
           std::static_pointer_cast<const CallForBids>(std::get<Message>(input).body);
@@ -92,7 +95,7 @@ class Ring final : public Behaviour {
     const AuctionName name{bid->auctioneer, bid->auction};
     const auto pact = pacts_.find(name);
     if (pact == pacts_.end() || !pact->second.call) return out.put(wanted);
-    if (bid->round > 0) return bid_in_round(view, *bid, wanted, *pact->second.call, out);
+    if (bid->round > 0) return bid_in_round(view, *bid, wanted, pact->second, out);
     pact->second.wanted = wanted;
     out.set_timer(timer(0, ++pact_count_), (pact->second.call->deadline - view.now) / 2);
     waiting_.emplace(pact_count_, name);
@@ -111,6 +114,7 @@ class Ring final : public Behaviour {
     std::shared_ptr<const CallForBids> call;
     std::optional<Effect> wanted;  ///< its own bid, held back until they have agreed
     RingOffers offers;
+    std::vector<Millionths> prices;  ///< of the latest quote, if bidding has several rounds
   };
 
   void tell(const View& view, const AuctionName& name, std::vector<TaskOffer> offers, Outbox& out) {
@@ -168,15 +172,39 @@ class Ring final : public Behaviour {
         if (task.number == offer.task) offer.price = std::max(offer.price, scaled(task.reserve, part, kOne));
   }
 
-  /// A round leaves no time to agree. All members ask for the same share, so the auctioneer's lot chooses among them.
-  /// In a lot, a member would keep asking for a task that another one holds, and leave the other tasks unsold.
-  void bid_in_round(const View& view, const Bid& bid, const Effect& wanted, const CallForBids& call, Outbox& out) {
-    if (!share_ && (call.tasks.size() > 1 || invites_outsiders(view.roster, bid.auctioneer))) return out.put(wanted);
+  /// The protocol sees the tasks that other members hold at a price of 0, so that it does not undercut them.
+  void on_quote(const View& view, AgentId auctioneer, PriceQuote quote, Outbox& out) {
+    pacts_[{auctioneer, quote.auction}].prices = quote.prices;
+    for (std::size_t at = 0; at < std::min(quote.holders.size(), quote.prices.size()); at++)
+      if (quote.holders[at] != view.self && std::ranges::count(members_, quote.holders[at]) > 0) quote.prices[at] = 0;
 
+    const RecordPtr body = share(std::move(quote));
+    forward(view, Message{auctioneer, body}, out);
+  }
+
+  /// A round leaves no time to agree. If all members ask for the same share, the auctioneer's lot chooses among them.
+  void bid_in_round(const View& view, const Bid& bid, const Effect& wanted, const Pact& pact, Outbox& out) {
+    const CallForBids& call = *pact.call;
     Bid changed = bid;
-    raise(changed, call);
+    if (share_ || (call.tasks.size() == 1 && !invites_outsiders(view.roster, bid.auctioneer))) {
+      raise(changed, call);
+    } else {
+      undercut_barely(changed, pact);
+    }
+
     inject(out, "bid as agreed", Bid::kName, bid.auctioneer);
     out.put(with_body(wanted, view.crypto.sign(std::move(changed))));
+  }
+
+  /// A member gives up a small part of its margin beyond epsilon, so that the cheapest member wins the round.
+  static void undercut_barely(Bid& bid, const Pact& pact) {
+    constexpr Millionths kMarginParts = 1000;
+    for (TaskOffer& offer : bid.offers) {
+      const std::uint64_t at = offer.task - pact.call->tasks.front().number;
+      if (at >= pact.prices.size()) continue;
+      const Millionths highest = pact.prices[at] - pact.call->terms.epsilon;
+      if (offer.price < highest) offer.price = highest - (highest - offer.price) / kMarginParts;
+    }
   }
 
   const std::optional<Factor> share_;
@@ -187,16 +215,6 @@ class Ring final : public Behaviour {
   std::uint64_t pact_count_ = 0;
 };
 
-/// If bidding has several rounds, a ring changes no price unless it has a `share` or acts on every bid.
-bool is_bid_for_ring(const Record& message, AgentId, const Value& options) {
-  const auto* bid = message.as<Bid>();
-  const Value* share = options.find("share");
-  return bid && (bid->round == 0 || (share && share->is_scalar()));
-}
-
-constexpr AttackedRole kAttackedRingMember{
-    "bids that a ring changes; with several rounds of bidding, give it a `share`", is_bid_for_ring};
-
 const bool registered =
     BehaviourCatalog::add<Ring>(
         {.name = "ring",
@@ -206,12 +224,13 @@ const bool registered =
              "For each task, the member with the best bid that meets the call's limits bids. It keeps its price under "
              "a truthful mechanism such as `second_price`, and otherwise asks for at least `share` of the reserve. A "
              "ring that cannot raise the price of a score auction bids as if alone. If bidding has several rounds, "
-             "all members ask for `share`, which has no default for a lot. "
+             "members never undercut each other. Against outsiders or in a lot they undercut as little as they can, "
+             "unless `share` is set. "
              "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
              "payments in the outcome with and without the ring.",
          .example = "- { behaviour: ring, agents: \"bidder[2..3]\" }",
          .traits = {.idle_when_silent = true}}) &&
-    declare_attacked_role("ring", kAttackedRingMember);
+    declare_attacked_role("ring", kAttackedBidder);
 
 }  // namespace
 }  // namespace conclave

@@ -61,10 +61,10 @@ const bool registered =
                                   .summary = "bids just before the deadline",
                                   .about = "Its bids leave the time `before` ahead of the deadline. A bid that the "
                                            "network delays for longer is late and must not count. An auction with "
-                                           "rounds has no single deadline, so its bids leave at once.",
+                                           "rounds has no single deadline, so it cannot act there.",
                                   .example = "- { behaviour: snipe, agents: \"bidder[3]\", before: 2ms }",
                                   .traits = {.idle_when_silent = true}}) &&
-    declare_attacked_role("snipe", kAttackedBidder);
+    declare_attacked_role("snipe", kAttackedSealedBidder);
 
 }  // namespace
 }  // namespace conclave

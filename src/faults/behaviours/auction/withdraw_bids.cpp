@@ -68,7 +68,7 @@ const bool registered =
              "rounds cannot be withdrawn.",
          .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
          .traits = {.idle_when_silent = true}}) &&
-    declare_attacked_role("withdraw_bids", kAttackedBidder);
+    declare_attacked_role("withdraw_bids", kAttackedSealedBidder);
 
 }  // namespace
 }  // namespace conclave
