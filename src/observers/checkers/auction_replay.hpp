@@ -2,8 +2,10 @@
 // functions that the published terms name, so a checker can run them.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -41,6 +43,24 @@ class AuctionReplay {
     for (const Settled& each : checked_settlement(opened_.terms, *mechanism_, opened_.tasks, bids))
       if (bids[each.bid].bidder != kNobody) result[each.task] = {bids[each.bid].bidder, each.payment};
     return result;
+  }
+
+  /// Returns the `count` best bids of each task whose bidders have won nothing: first the best of all tasks, then the
+  /// second best, and so on.
+  std::vector<ScoredBid> best_losers(std::vector<ScoredBid> bids, const Result& result, std::size_t count) const {
+    std::set<AgentId> winners;
+    for (const auto& [task, won] : result) winners.insert(won.first);
+    std::erase_if(bids, [&](const ScoredBid& bid) { return winners.contains(bid.bidder); });
+    std::ranges::sort(bids, mechanism_->by_score() ? better_score : better_price);
+
+    std::vector<std::vector<ScoredBid>> by_rank(count);
+    std::vector<std::size_t> ranks(opened_.tasks.size());
+    for (const ScoredBid& bid : bids)
+      if (ranks[bid.task] < count) by_rank[ranks[bid.task]++].push_back(bid);
+
+    std::vector<ScoredBid> best;
+    for (const std::vector<ScoredBid>& rank : by_rank) best.insert(best.end(), rank.begin(), rank.end());
+    return best;
   }
 
   /// Scores these bids again, each at the price that `price_of` says. Bids above the reserve are left out.

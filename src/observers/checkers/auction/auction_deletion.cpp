@@ -13,13 +13,16 @@
 #include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
+#include "observers/checkers/auction/suspects_first.hpp"
 #include "observers/checkers/auction_replay.hpp"
 
 namespace conclave {
 namespace {
 
-/// Losing bidders that are left out in turn, of one auction, evenly chosen.
+/// Losing bidders that are left out in turn, of one auction.
 constexpr std::size_t kDeletionsMax = 64;
+/// The best losers of each task that are left out before the even sample.
+constexpr std::size_t kDeletedRunnersUp = 4;
 
 class AuctionDeletion final : public Checker {
  public:
@@ -78,6 +81,31 @@ class AuctionDeletion final : public Checker {
     return !replay.mechanism().by_score() && summary(one) == summary(other);
   }
 
+  /// Returns positions in `losers`, which ascend. A rule that compares bids takes its ranges from the extremes of the
+  /// criteria, so their holders come first, and then the best losers.
+  static std::vector<std::size_t> suspects(const AuctionReplay& replay, const std::vector<AgentId>& losers) {
+    if (losers.size() <= kDeletionsMax) return {};
+    std::vector<std::size_t> found;
+    const auto add = [&](AgentId bidder) {
+      const auto loser = std::ranges::lower_bound(losers, bidder);
+      if (loser != losers.end() && *loser == bidder) found.push_back(static_cast<std::size_t>(loser - losers.begin()));
+    };
+
+    std::map<std::uint64_t, std::vector<const BidScored*>> by_task;
+    for (const ConsideredBid& bid : replay.considered()) by_task[bid->task].push_back(bid.get());
+    for (const auto& [task, bids] : by_task)
+      for (std::size_t column = 0; column < bids.front()->measured.size(); column++) {
+        const auto measure = [column](const BidScored* bid) { return bid->measured[column]; };
+        const auto [least, most] = std::ranges::minmax(bids, {}, measure);
+        add(least->bidder);
+        add(most->bidder);
+      }
+
+    const std::vector<ScoredBid> scored = replay.score(replay.considered());
+    for (const ScoredBid& bid : replay.best_losers(scored, replay.settle(scored), kDeletedRunnersUp)) add(bid.bidder);
+    return found;
+  }
+
   void judge(const AuctionName& name, const OpenAuction& auction) {
     violation_.judging(name);
     const AuctionReplay replay(auction.for_replay());
@@ -90,8 +118,7 @@ class AuctionDeletion final : public Checker {
     std::sort(losers.begin(), losers.end());
     losers.erase(std::unique(losers.begin(), losers.end()), losers.end());
     losers_ += losers.size();
-    const std::size_t every = losers.size() / kDeletionsMax + 1;
-    for (std::size_t i = 0; i < losers.size(); i += every) {
+    for (const std::size_t i : sample_suspects_first(suspects(replay, losers), losers.size(), kDeletionsMax)) {
       std::vector<ConsideredBid> left = replay.considered();
       std::erase_if(left, [&](const ConsideredBid& bid) { return bid->bidder == losers[i]; });
       deletions_++;
@@ -116,7 +143,7 @@ const bool registered = CheckerCatalog::add<AuctionDeletion>(
      .family = "auction",
      .summary = "no losing bid decides who wins",
      .about = "A case is an auction that is repeated without one losing bid. It samples up to 64 losing bidders of "
-              "each auction.",
+              "each auction, beginning with those that hold an extreme of a criterion, and the best ones.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

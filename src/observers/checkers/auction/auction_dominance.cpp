@@ -20,15 +20,18 @@
 #include "core/text/wording.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
+#include "observers/checkers/auction/suspects_first.hpp"
 #include "observers/checkers/auction_replay.hpp"
 #include "words/auction/amounts.hpp"
 
 namespace conclave {
 namespace {
 
-/// Bids that are probed in one auction, evenly chosen, and rivals of each that make its breakpoints, the best first.
+/// Bids that are probed in one auction, and rivals of each that make its breakpoints, the best first.
 constexpr std::size_t kProbedMax = 32;
 constexpr std::size_t kRivalsMax = 16;
+/// The best losing bids of each task that are probed before the even sample.
+constexpr std::size_t kProbedLosers = 4;
 /// A lot with more bids than this is probed by bisection.
 constexpr std::size_t kExhaustiveBidsMax = 200;
 
@@ -69,6 +72,9 @@ class AuctionDominance final : public Checker {
     if (probes_ == 0) return no_case_.verdict("no bid to probe under a mechanism that claims that honesty is best");
     std::string detail = fmt::format("{} for {}, none earns more than the true cost", counted(probes_, "other price"),
                                      counted(probed_, "bid"));
+    if (unsampled_ > 0)
+      detail += fmt::format("; a sample of the {}, with at most {} of each auction",
+                            counted(probed_ + unsampled_, "bid"), kProbedMax);
     if (skipped_ > 0)
       detail += fmt::format("; {} more lie between equal results and were not tried (`exhaustive`)", skipped_);
     return {true, std::move(detail), probes_};
@@ -103,13 +109,31 @@ class AuctionDominance final : public Checker {
     if (!replay.mechanism().truthful() && !options_.all) return;
     Original original{name, auction, replay, replay.score(bids), {}};
     original.result = replay.settle(original.scored);
-    const std::size_t every = bids.size() / kProbedMax + 1;
-    for (std::size_t i = 0; i < bids.size() && !violation_.is_final(); i += every) {
+    const std::set<std::size_t> sample = sample_suspects_first(suspects(original), bids.size(), kProbedMax);
+    unsampled_ += bids.size() - sample.size();
+    for (const std::size_t i : sample) {
+      if (violation_.is_final()) return;
       const auto cost = costs_.find({name.first, name.second, bids[i]->task, bids[i]->bidder});
       if (cost == costs_.end()) continue;
       probed_++;
       probe({original, *bids[i], cost->second});
     }
+  }
+
+  /// Returns the positions of the winning bids and then of the best losing ones, which alone are likely to gain.
+  static std::vector<std::size_t> suspects(const Original& original) {
+    const AuctionReplay& replay = original.replay;
+    const std::vector<ConsideredBid>& bids = replay.considered();
+    if (bids.size() <= kProbedMax) return {};
+
+    std::map<std::pair<std::size_t, AgentId>, std::size_t> positions;
+    for (std::size_t i = 0; i < bids.size(); i++) positions[{replay.position(*bids[i]), bids[i]->bidder}] = i;
+
+    std::vector<std::size_t> found;
+    for (const auto& [task, won] : original.result) found.push_back(positions.at({task, won.first}));
+    for (const ScoredBid& bid : replay.best_losers(original.scored, original.result, kProbedLosers))
+      found.push_back(positions.at({bid.task, bid.bidder}));
+    return found;
   }
 
   static Won won_by(AgentId bidder, const AuctionReplay::Result& result) {
@@ -215,6 +239,7 @@ class AuctionDominance final : public Checker {
   OpenAuctions open_;
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, Millionths> costs_;
   std::uint64_t probed_ = 0;
+  std::uint64_t unsampled_ = 0;
   std::uint64_t probes_ = 0;
   std::uint64_t skipped_ = 0;
   AuctionViolation violation_;
@@ -225,7 +250,8 @@ const bool registered = CheckerCatalog::add<AuctionDominance>(
      .family = "auction",
      .summary = "truthfulness: no other price earns a bidder more than its true cost",
      .about = "A case is another price that is tried for a bid. It probes up to 32 bids of each auction against their "
-              "16 best rivals. Without `exhaustive`, it assumes that allocation and payment in a large lot are "
+              "16 best rivals, beginning with the winners and the best losers. Without `exhaustive`, it assumes that "
+              "allocation and payment in a large lot are "
               "monotone in the price.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 

@@ -1,6 +1,5 @@
 // Several tasks at once: how good the assignment is that was made, against the best there is. That is found here
-// without the library that the mechanism uses, by going through all sets of tasks (dynamic programming), so only
-// auctions of up to kTasksMax tasks are judged.
+// without the library that the mechanism uses (lot_optimum.hpp).
 //
 //   vcg         the bids' prices: exactly the best; payments are price + W(N) - W(N without i)
 //   bertsekas   true costs of honest bidders: within n epsilon of the best, n tasks
@@ -18,6 +17,7 @@
 #include "core/text/wording.hpp"
 #include "observers/checkers/auction/accepted_quality.hpp"
 #include "observers/checkers/auction/award_rule.hpp"
+#include "observers/checkers/auction/lot_optimum.hpp"
 #include "observers/checkers/auction/no_auction_case.hpp"
 #include "observers/checkers/auction/open_auctions.hpp"
 #include "observers/checkers/auction/rejected_offers.hpp"
@@ -26,8 +26,6 @@
 
 namespace conclave {
 namespace {
-
-constexpr std::size_t kTasksMax = 12;
 
 class AuctionOptimum final : public Checker {
  public:
@@ -57,7 +55,7 @@ class AuctionOptimum final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     stalls_.finish(end.at);
     for (const auto& [name, auction] : auctions_.all()) {
-      if (auction.opened->tasks.size() > kTasksMax || auction.awarded.empty()) continue;
+      if (auction.awarded.empty()) continue;
       const AwardRule rule = award_rule_of(auction.opened->terms);
       if (rule == AwardRule::optimal) judge_exact(name, auction);
       if (rule == AwardRule::nearly_optimal) judge_within(name, auction);
@@ -69,20 +67,7 @@ class AuctionOptimum final : public Checker {
   }
 
  private:
-  /// By bidder, what each of the tasks saves; 0 where it makes no offer.
-  using Savings = std::map<AgentId, std::vector<Millionths>>;
-
-  /// Most that can be saved with at most one task for each bidder, without `absent`.
-  static Millionths best(const Savings& savings, std::size_t tasks, AgentId absent = kNobody) {
-    std::vector<Millionths> by_set(std::size_t{1} << tasks, 0);  // most that the bidders so far save with these tasks
-    for (const auto& [bidder, row] : savings) {
-      if (bidder == absent) continue;
-      for (std::size_t set = by_set.size(); set-- > 0;)
-        for (std::size_t task = 0; task < tasks; task++)
-          if (set >> task & 1) by_set[set] = std::max(by_set[set], by_set[set ^ (std::size_t{1} << task)] + row[task]);
-    }
-    return by_set.back();
-  }
+  using Savings = LotSavings;
 
   static Millionths& at(Savings& savings, AgentId bidder, const OpenAuction& auction, std::uint64_t task) {
     std::vector<Millionths>& row = savings[bidder];
@@ -101,14 +86,13 @@ class AuctionOptimum final : public Checker {
     Savings savings;
     for (const ScoredBids::Row& bid : auction.bids().rows())
       if (bid.is_feasible()) at(savings, bid.bidder, auction, bid.task) = auction.task(bid.task)->reserve - bid.price;
-    const std::size_t tasks = auction.opened->tasks.size();
-    const Millionths most = best(savings, tasks);
+    const LotOptimum optimum(savings, auction.opened->tasks.size());
     Millionths saved = 0;
     first_awards(auction, [&](const TaskAwarded& award) {
       const Millionths own = at(savings, award.bidder, auction, award.task);
       saved += own;
       const Millionths price = auction.task(award.task)->reserve - own;
-      const Millionths due = price + most - best(savings, tasks, award.bidder);
+      const Millionths due = price + optimum.contribution(award.bidder);
       if (award.payment != due)
         fail(fmt::format("auction {} of {} pays {} to {} for task {}; its presence is worth {}", name.second,
                          roster_.name(name.first), units(award.payment), roster_.name(award.bidder), award.task,
@@ -117,7 +101,7 @@ class AuctionOptimum final : public Checker {
               {{"auction", name.second}, {"task", award.task}},
               auction.shown_by(award.task, {award.bidder})});
     });
-    note(name, auction, saved, most, 0);
+    note(name, auction, saved, optimum.total(), 0);
   }
 
   void judge_within(const AuctionName& name, const OpenAuction& auction) {
@@ -143,7 +127,8 @@ class AuctionOptimum final : public Checker {
     Millionths saved = 0;
     first_awards(auction, [&](const TaskAwarded& award) { saved += at(savings, award.bidder, auction, award.task); });
     const std::size_t tasks = auction.opened->tasks.size();
-    note(name, auction, saved, best(savings, tasks), static_cast<Millionths>(tasks) * auction.opened->terms.epsilon);
+    note(name, auction, saved, LotOptimum(savings, tasks).total(),
+         static_cast<Millionths>(tasks) * auction.opened->terms.epsilon);
   }
 
   void note(const AuctionName& name, const OpenAuction& auction, Millionths saved, Millionths most,
@@ -173,7 +158,7 @@ const bool registered = CheckerCatalog::add<AuctionOptimum>(
     {.name = "auction_optimum",
      .family = "auction",
      .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
-     .about = "A case is an assignment by `vcg` or `bertsekas` of up to 12 tasks. In `bertsekas`, it leaves out the "
+     .about = "A case is an assignment by `vcg` or `bertsekas`. In `bertsekas`, it leaves out the "
               "same offers as `auction_epsilon`. "
               "An agent is excused if it was down, delayed by `slow` or working off waiting inputs while a mechanism "
               "with rounds took bids.",

@@ -117,7 +117,7 @@ class AuctionOutcome final : public StreamedOutcome,
                     {"phantoms", unpaid.phantoms},          {"executed_twice", unpaid.finished_twice},
                     {"paid", units(balance.paid)}};
     add_balance(out, balance);
-    if (balance.optimum_known) out["optimum_is_bound"] = balance.lots > 1;
+    out["optimum_is_bound"] = balance.lots > 1;
     if (balance.optimum_of_bids) out["optimum_of_bids"] = true;
     out["withdrawn"] = tasks[WorkState::cancelled];
     out["missed"] = balance.missed.size();
@@ -154,14 +154,12 @@ class AuctionOutcome final : public StreamedOutcome,
     figures.add(fmt::format("{}, {}", counted(ledger_.auctions(), "auction"), counted(awards_, "award")));
     const auto amount = [](auto millionths) { return rounded_number(static_cast<double>(millionths) / 1e6, 6); };
     std::string welfare = fmt::format("paid {}, welfare {}", amount(balance.paid), amount(balance.welfare()));
-    if (balance.optimum_known) {
-      const std::optional<double> share = balance.gap();
-      const std::string_view benchmark = balance.lots > 1 ? "its upper bound" : "the optimum";
-      welfare += !share                 ? fmt::format(", {} below the optimum, 0", amount(-balance.welfare()))
-                 : balance.optimum == 0 ? fmt::format(", and {} is 0", benchmark)
-                                        : fmt::format(", {:.2f}% of {}", 100 * (1 - *share), benchmark);
-      if (balance.optimum_of_bids) welfare += " (from the bids)";
-    }
+    const std::optional<double> share = balance.gap();
+    const std::string_view benchmark = balance.lots > 1 ? "its upper bound" : "the optimum";
+    welfare += !share                 ? fmt::format(", {} below the optimum, 0", amount(-balance.welfare()))
+               : balance.optimum == 0 ? fmt::format(", and {} is 0", benchmark)
+                                      : fmt::format(", {:.2f}% of {}", 100 * (1 - *share), benchmark);
+    if (balance.optimum_of_bids) welfare += " (from the bids)";
     figures.add_key(welfare);
     if (!balance.missed.empty()) figures.add_key(counted(balance.missed.size(), "feasible task") + " not done");
     if (awards_ > 0) figures.add(fmt::format("awarded after {} median", rounded(time_to_award())));
@@ -432,7 +430,6 @@ class AuctionOutcome final : public StreamedOutcome,
     out["cost"] = units(balance.cost);
     out["kept"] = units(balance.worth - balance.paid);
     out["welfare"] = units(balance.welfare());
-    if (!balance.optimum_known) return;
     out["optimum"] = units(balance.optimum);
     out["shortfall"] = units(balance.optimum - balance.welfare());
     if (const std::optional<double> share = balance.gap()) out["gap"] = *share;

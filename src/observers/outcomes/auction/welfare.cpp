@@ -262,8 +262,6 @@ MarketWelfare::Gains MarketWelfare::gains(const Key& key, const Task& account, b
 
 void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance,
                             const States& offered) const {
-  constexpr std::size_t kPairingsMax = 20'000;
-
   const Millionths welfare_before = balance.welfare();
   std::vector<Pairing> pairings;
   Millionths best = 0;
@@ -277,13 +275,19 @@ void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>
     const WorkState state = offered.contains(key) ? offered.at(key) : work_.called().at(key).state;
     if (state == WorkState::cancelled) continue;
     balance.optimum_of_bids |= account.plan->task(key.second).calls.has_value();
-    const Gains found = gains(key, account, state == WorkState::failed, at, numbers.size() > 1 ? &pairings : nullptr);
+    std::vector<Pairing> own;
+    const Gains found = gains(key, account, state == WorkState::failed, at, numbers.size() > 1 ? &own : nullptr);
+
+    // The other tasks of a lot of k take at most k - 1 bidders, so an optimum needs only each task's k best.
+    const auto kept = own.begin() + std::min(std::ssize(own), std::ssize(numbers));
+    std::ranges::partial_sort(own, kept, {}, [](const Pairing& each) { return std::pair(-each.gain, each.left); });
+    pairings.insert(pairings.end(), own.begin(), kept);
+
     best = std::max(best, found.best);
     if (found.gainers > 0) balance.missed[key] += found.gainers;
   }
 
-  if (numbers.size() > 1 && pairings.size() > kPairingsMax) balance.optimum_known = false;
-  if (numbers.size() > 1 && balance.optimum_known) best = best_assignment(pairings).gain;
+  if (numbers.size() > 1) best = best_assignment(pairings).gain;
 
   // A run can do better, if a retry gives a bidder a second task of the lot or an ineligible cheat is accepted.
   balance.optimum += std::max(best, balance.welfare() - welfare_before);

@@ -33,7 +33,6 @@ class MarketWelfare {
   struct Balance {
     Millionths worth = 0, paid = 0, cost = 0;
     Millionths optimum = 0;
-    bool optimum_known = true;     ///< False if a lot is too large to solve.
     bool optimum_of_bids = false;  ///< True if a task has model calls, whose cost is known only from bids.
     std::uint64_t lots = 0;
     /// The number of bidders that would have gained from each failed task.
