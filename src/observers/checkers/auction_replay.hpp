@@ -81,6 +81,11 @@ class AuctionReplay {
   }
 
  private:
+  /// Without a scale, the cost of a distrusted bidder counts as the worst at any price.
+  static bool follows_price(const Criterion& criterion, Millionths measured) {
+    return criterion.of == Measure::cost && measured != kUnbounded;
+  }
+
   template <class PriceOf>
   void append_scored(const std::vector<ConsideredBid>& bids, std::size_t at, PriceOf&& price_of,
                      std::vector<ScoredBid>& all) const {
@@ -90,7 +95,7 @@ class AuctionReplay {
     for (std::size_t i = 0; i < bids.size(); i++)
       for (std::size_t j = 0; j < criteria.size(); j++)
         measured(static_cast<Eigen::Index>(i), static_cast<Eigen::Index>(j)) =
-            criteria[j].of == Measure::cost ? price_of(*bids[i]) : bids[i]->measured[j];
+            follows_price(criteria[j], bids[i]->measured[j]) ? price_of(*bids[i]) : bids[i]->measured[j];
     const Scores scores = checked_scores(opened_.terms, *rule_, measured);
     for (std::size_t i = 0; i < bids.size(); i++)
       all.push_back({.bidder = bids[i]->bidder,

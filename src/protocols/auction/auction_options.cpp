@@ -107,8 +107,30 @@ void set_derived_bound(const CriterionOptions& options, Millionths most, Criteri
   if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
 }
 
+/// Returns the scale that `scales` gives a measure.
+std::optional<Factor> scale_of(const ScaleOptions& scales, Measure measure) {
+  if (measure == Measure::cost) return scales.cost;
+  if (measure == Measure::quality) return scales.quality;
+  // An operation is a millionth of an Mf.
+  if (measure == Measure::performance && scales.performance) return Factor{scales.performance->flops};
+  return std::nullopt;
+}
+
+/// True if a criterion that states no `most` needs none.
+bool is_unbounded(const AuctioneerOptions& options, const CriterionOptions& criterion) {
+  const auto rule = make_by_name<ScoringCatalog>(options.scoring.published());
+  if (rule->needs_scales() || scale_of(options.scales, criterion.of)) return false;
+  if (!rule->quasi_linear()) return true;
+
+  // A score in money needs a finite price and time, and a bidder that chooses its quality needs a range.
+  const bool is_chosen =
+      criterion.curve == Curve::root && criterion.worth > Factor() && options.make_mechanism()->needs_quasi_linear();
+  return criterion.of == Measure::performance || (criterion.of == Measure::quality && !is_chosen);
+}
+
 /// Returns the `most` of a criterion that states none. A scale that ends below the criterion's own values is not used.
 Millionths derived_bound(const AuctioneerOptions& options, const CriterionOptions& criterion) {
+  if (is_unbounded(options, criterion)) return kUnbounded;
   if (criterion.of == Measure::completion) return millionths(Factor{Factor::kMost});
 
   const Factor ideal = criterion.ideal.value_or(criterion.least);
@@ -118,10 +140,7 @@ Millionths derived_bound(const AuctioneerOptions& options, const CriterionOption
                                               : std::max(options.highest_reserve(), criterion.most));
   }
 
-  Factor scale = criterion.most;
-  if (criterion.of == Measure::quality) scale = options.scales.quality.value_or(scale);
-  if (criterion.of == Measure::performance && options.scales.performance)
-    scale = Factor{options.scales.performance->flops};  // An operation is a millionth of an Mf.
+  const Factor scale = scale_of(options.scales, criterion.of).value_or(criterion.most);
   return scale > criterion.least ? millionths(std::max(scale, ideal))
                                  : std::max(2 * millionths(criterion.least), millionths(ideal));
 }
@@ -267,9 +286,9 @@ const ParamTable& CriterionOptions::params() {
                "whether lower or higher values are better. By default lower for cost and completion")
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
           .add("most", &CriterionOptions::most,
-               "upper bound; a stated one for cost is raised to the highest reserve. By default that of `scales`, "
-               "`limit` for experience, and the longest `within` of the auction's tasks for completion. A completion "
-               "that is listed with its `unit` has 1 while the bids fit into that")
+               "upper bound, which makes the score linear; a stated one for cost is raised to the highest reserve. By "
+               "default that of `scales`, and `limit` for experience. Completion has none under `weighted_sum`, and "
+               "otherwise the longest `within` of the auction's tasks, whose default follows the slowest bidder")
           .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
           .only_if("scoring is spotis")
           .add("weight", &CriterionOptions::weight,
@@ -338,12 +357,12 @@ const ParamTable& ScaleOptions::params() {
   static const auto table =
       Params<ScaleOptions>()
           .add("cost", &ScaleOptions::cost,
-               "by default the highest `reserve` if a task states one, and otherwise the highest cost of a bidder. A "
+               "if derived, the highest `reserve` if a task states one, and otherwise the highest cost of a bidder. A "
                "higher price is still considered, and its part of the score is negative",
                {.least = Factor{1}})
-          .add("quality", &ScaleOptions::quality, "by default 1, or the highest quality of a bidder if that is more",
+          .add("quality", &ScaleOptions::quality, "if derived, 1, or the highest quality of a bidder if that is more",
                {.least = Factor{1}})
-          .add("performance", &ScaleOptions::performance, "by default the speed of the fastest bidder",
+          .add("performance", &ScaleOptions::performance, "if derived, the speed of the fastest bidder",
                {.least = ComputeSpeed{1}});
   return table;
 }
@@ -409,7 +428,10 @@ Params<AuctioneerOptions> call_and_award_params() {
       .only_if("the mechanism chooses by score", chooses_by_score)
       .add("criteria", &Self::criteria,
            "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
-      .add("scales", &Self::scales, "the `most` of the criteria that state none, also of those of a task")
+      .add(
+          "scales", &Self::scales,
+          "the `most` of the criteria that state none, also of those of a task. `weighted_sum` and `quasi_linear` need "
+          "none. For other rules they are derived, and then depend on other tasks and on bidders that never win")
       .derived()
       .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
       .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
@@ -698,7 +720,7 @@ AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vecto
   const std::vector<CriterionOptions>& scored = own ? *own : criteria;
   for (std::size_t i = 0; i < scored.size(); i++) {
     const CriterionOptions& each = scored[i];
-    if (!each.scaled_to_tasks || each.of != Measure::completion) continue;
+    if (!each.scaled_to_tasks || each.of != Measure::completion || !has_scale(general.criteria[i])) continue;
     Millionths most = std::max(millionths(each.least) + 1, millionths(each.ideal.value_or(each.least)));
     for (const AuctionTask& task : sold) most = std::max<Millionths>(most, nanoseconds(task.within) / 1000);
     set_derived_bound(each, most, general.criteria[i]);

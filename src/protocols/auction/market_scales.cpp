@@ -17,7 +17,7 @@ namespace {
 
 /// The highest reserve is at most this many times the scale of cost, and at most as many derived decrements.
 constexpr std::uint64_t kScalesPerReserveMax = 100'000;
-/// The default `epsilon`, and the default `risk_aversion` in money, are this part of their amounts.
+/// The default `epsilon` is at most this part of the highest reserve.
 constexpr std::uint64_t kStepsPerAmount = 1000;
 
 Factor part_of_amount(Factor whole, std::uint64_t parts) {
@@ -105,29 +105,34 @@ const bool kEpsilonImplied = declare_implied_option<AuctioneerOptions, epsilon_f
 }  // namespace
 
 void derive_scales(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const auto mechanism = options.make_mechanism();
+  const auto rule = make_by_name<ScoringCatalog>(options.scoring.published());
+
+  // Any larger amount would have to come from the market, whose other bidders would then choose the winner.
+  if (mechanism->by_score() && rule->quasi_linear() && !derivation.given("risk_aversion"))
+    options.risk_aversion = Factor{1};
+  if (!rule->needs_scales() && !mechanism->in_rounds()) return;
+
   BidderExtremes highest;
   for (const std::string& group : options.bidders.names)
     add_bidder_group(options, *deployment.roster.find(group), deployment, highest);
 
   const Factor reserve = std::max(options.highest_reserve(), Factor{1});
   const Factor finest = part_of_amount(reserve, kScalesPerReserveMax);
-  const Factor dearest{static_cast<std::uint64_t>(highest.cost)};
-  const bool follows_reserve = derivation.given("tasks.reserve") || highest.cost == 0;
-  const Factor cost = options.scales.cost.value_or(follows_reserve ? reserve : std::clamp(dearest, finest, reserve));
-  options.scales.cost = cost;
-  if (!options.scales.quality) options.scales.quality = Factor{static_cast<std::uint64_t>(highest.quality)};
-  if (!options.scales.performance && highest.speed.flops > 0) options.scales.performance = highest.speed;
+  const Factor dearest =
+      highest.cost == 0 ? reserve : std::clamp(Factor{static_cast<std::uint64_t>(highest.cost)}, finest, reserve);
 
-  const auto mechanism = options.make_mechanism();
-  const bool in_money = make_by_name<ScoringCatalog>(options.scoring.published())->quasi_linear();
-  if (mechanism->by_score() && in_money && !derivation.given("risk_aversion"))
-    options.risk_aversion = part_of_amount(cost, kStepsPerAmount);
+  if (rule->needs_scales()) {
+    if (!options.scales.cost) options.scales.cost = derivation.given("tasks.reserve") ? reserve : dearest;
+    if (!options.scales.quality) options.scales.quality = Factor{static_cast<std::uint64_t>(highest.quality)};
+    if (!options.scales.performance && highest.speed.flops > 0) options.scales.performance = highest.speed;
+  }
 
   // Costs far below the reserve need finer steps, for whose rounds a task with `due` may have no time.
-  constexpr std::uint64_t kStepsPerScaleLeast = 100;
+  constexpr std::uint64_t kStepsPerCostLeast = 100;
   const bool has_due = std::ranges::any_of(options.tasks, [](const TaskOptions& task) { return task.due.has_value(); });
   if (mechanism->in_rounds() && !has_due && !derivation.given("epsilon"))
-    options.epsilon = std::min(options.epsilon, std::max(part_of_amount(cost, kStepsPerScaleLeast), finest));
+    options.epsilon = std::min(options.epsilon, std::max(part_of_amount(dearest, kStepsPerCostLeast), finest));
 }
 
 void check_scales(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics) {

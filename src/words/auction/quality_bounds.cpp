@@ -135,14 +135,17 @@ Advisories QualityBounds::advisories(const RunFacts& facts) const {
         const Excluded outside = criterion.of == Measure::quality ? excluded(market, criterion, above) : Excluded();
         if (outside.bidders == 0) continue;
 
+        const std::string range = has_scale(criterion) ? fmt::format("ranges from {} to {}", exactly(criterion.least),
+                                                                     exactly(criterion.most))
+                                                       : fmt::format("begins at {}", exactly(criterion.least));
         std::vector<Advisory>& list = above == (criterion.better == Better::higher) ? found.warnings : found.notes;
-        list.emplace_back("quality_out_of_range",
-                          fmt::format("`{}` rejects bids of {}: {} has a quality of {}, but the criterion `quality` "
-                                      "ranges from {} to {}; {} in `criteria`, or scale the qualities",
-                                      group, counted(outside.bidders, "bidder"), facts.roster.name(outside.farthest),
-                                      exactly(outside.quality), exactly(criterion.least), exactly(criterion.most),
-                                      above ? "raise its `most`" : "lower its `least`"),
-                          NamedValues{{"group", group}, {"bidders", outside.bidders}});
+        list.emplace_back(
+            "quality_out_of_range",
+            fmt::format("`{}` rejects bids of {}: {} has a quality of {}, but the criterion `quality` "
+                        "{}; {} in `criteria`, or scale the qualities",
+                        group, counted(outside.bidders, "bidder"), facts.roster.name(outside.farthest),
+                        exactly(outside.quality), range, above ? "raise its `most`" : "lower its `least`"),
+            NamedValues{{"group", group}, {"bidders", outside.bidders}});
       }
   return found;
 }

@@ -2,6 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <cmath>
+#include <numbers>
+
+#include "core/distribution.hpp"
 #include "core/text/wording.hpp"
 #include "core/user_error.hpp"
 #include "words/auction/bid_measure.hpp"
@@ -15,6 +19,19 @@ template class Catalog<StrategyKind>;
 template class Catalog<CriterionKind>;
 template struct ParamKindOf<NameIn<ScoringCatalog>>;
 template struct ParamKindOf<NameIn<MechanismCatalog>>;
+
+Millionths normalised_measure(const Criterion& criterion, Millionths measured) {
+  if (has_scale(criterion)) return share_of_range(criterion, measured);
+
+  // The logarithms of all other measures lie within 15 of 0. A floor near them would make the unit of a measure count.
+  constexpr Millionths kInfinite = 1000 * kOne;
+  Millionths logarithm = measured > 0 ? kInfinite : -kInfinite;
+  if (measured > 0 && measured < kUnbounded) {
+    const double exact = natural_log(static_cast<double>(measured) / 1e6) / (2 * std::numbers::ln2);
+    logarithm = static_cast<Millionths>(std::floor(exact * 1e6 + 0.5));
+  }
+  return criterion.better == Better::higher ? logarithm : -logarithm;
+}
 
 Scores checked_scores(const AuctionTerms& terms, const ScoringRule& rule, const CriteriaMatrix& measured) {
   Scores scores = rule.score(terms.criteria, measured);

@@ -43,6 +43,8 @@ std::string over_reserve(const AuctionTerms& terms, const AuctionTask& task, con
   return fmt::format("asks for {}, where the reserve is {}", money(terms, offer.price), money(terms, task.reserve));
 }
 std::string outside(const Criterion& criterion, Millionths value) {
+  if (!has_scale(criterion) && value < criterion.least)
+    return fmt::format("has a {} of {}, below {}", name(criterion), amount(value), amount(criterion.least));
   return fmt::format("has a {} of {}, outside of {} to {}", name(criterion), amount(value), amount(criterion.least),
                      amount(criterion.most));
 }
@@ -75,8 +77,11 @@ std::pair<BidLimit, std::string> why_infeasible(const AuctionTerms& terms, const
 
 Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const TaskOffer& offer,
                     const Assessment& assessment, const InnovationArchive& archive) {
+  const Millionths worst = criterion.better == Better::higher ? criterion.least : criterion.most;
+  // Ratios have no bound, so a low enough price or time would outweigh any record.
+  if (assessment.distrusted && !has_scale(criterion)) return worst;
+
   const auto corrected = [&](const std::optional<Millionths>& said, Millionths calibration) {
-    const Millionths worst = criterion.better == Better::higher ? criterion.least : criterion.most;
     return said && !assessment.distrusted ? scaled(*said, calibration, kOne) : worst;
   };
   Millionths value = 0;
@@ -215,8 +220,8 @@ InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer&
     return criterion.of == Measure::quality || criterion.of == Measure::performance;
   };
   static const std::vector<Criterion> kDefaultFeatures{
-      {.of = Measure::quality, .better = Better::higher, .least = 0, .most = kOne},
-      {.of = Measure::performance, .better = Better::higher, .least = 0, .most = kDefaultPerformanceMost * kOne}};
+      {.of = Measure::quality, .better = Better::higher, .least = 0, .most = kUnbounded},
+      {.of = Measure::performance, .better = Better::higher, .least = 0, .most = kUnbounded}};
 
   InnovationArchive::Features at{};
   for (const Criterion& criterion :
@@ -224,7 +229,7 @@ InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer&
     if (!is_feature(criterion)) continue;
     const Millionths promised = claimed(criterion.of, offer).value_or(0);
     at[criterion.of == Measure::quality ? 0 : 1] =
-        share_of_range(criterion, std::clamp(promised, criterion.least, criterion.most));
+        normalised_measure(criterion, std::clamp(promised, criterion.least, criterion.most));
   }
   return at;
 }

@@ -29,7 +29,7 @@ Assessment History::assess(AgentId bidder) const {
   // A single breach may be an accident. It is forgiven once every known bidder could have had a turn.
   const bool forgiven = track.breaches.count == 1 && fulfilled_ - track.breaches.fulfilled > tracks_.size();
   assessment.forfeits_innovation = track.breaches.count > 0 && !forgiven;
-  assessment.distrusted = distrusts(track.breaches);
+  assessment.distrusted = distrusts(track);
   if (assessment.distrusted) {
     assessment.reliability = 0;
     assessment.failure = assessment.risk = kOne;
@@ -82,8 +82,10 @@ void History::schedule_trials(const ContractEnded& contract, Track& track) {
 }
 
 /// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders. A young market
-/// counts as reliable until it shows otherwise, because a cheat that wins every task leaves nothing to measure.
-bool History::distrusts(const Breaches& breaches) const {
+/// counts as reliable until it shows otherwise, because a cheat that wins every task leaves nothing to measure. A
+/// bidder's own contracts are left out, or a cheap one that breaks every other contract would set its own standard.
+bool History::distrusts(const Track& track) const {
+  const Breaches& breaches = track.breaches;
   constexpr Millionths kImplausible = kOne / 200;
   constexpr std::uint64_t kCountMost = 24;
   if (breaches.count < 2 || learning_.memory == 0) return false;
@@ -92,10 +94,10 @@ bool History::distrusts(const Breaches& breaches) const {
 
   // This is the smallest sample without an accident in which two breaches are implausible.
   constexpr std::uint64_t kSampleLeast = 15;
-  const auto sample = static_cast<Millionths>(std::max(fulfilled_ + 2, kSampleLeast));
+  const auto sample = static_cast<Millionths>(std::max(fulfilled_ - track.fulfilled + 2, kSampleLeast));
   Millionths probability = kOne;
   for (std::uint64_t i = 0; i < count; i++)
-    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), sample);
+    probability = scaled(probability, static_cast<Millionths>(accidents_ - track.accidents + 1), sample);
   return probability < kImplausible;
 }
 
@@ -120,9 +122,12 @@ void History::learn(const ContractEnded& contract, std::uint64_t latest_auction)
   if (learning_.has_trials) schedule_trials(contract, track);
   if (Breaches& breaches = track.breaches; contract.end == ContractEnd::fulfilled) {
     fulfilled_++;
+    track.fulfilled++;
     breaches = {.has_fulfilled = true};
   } else if (breaches.count == 0 || contract.auction > breaches.latest_auction) {
-    accidents_ += breaches.count == 0 && breaches.has_fulfilled;
+    const bool is_accident = breaches.count == 0 && breaches.has_fulfilled;
+    accidents_ += is_accident;
+    track.accidents += is_accident;
     breaches = {breaches.count + 1, latest_auction, fulfilled_, breaches.has_fulfilled};
   }
   record(contract, track);

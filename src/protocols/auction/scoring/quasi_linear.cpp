@@ -12,6 +12,7 @@ namespace {
 class QuasiLinear final : public ScoringRule {
  public:
   bool quasi_linear() const override { return true; }
+  bool needs_scales() const override { return false; }
 
   Scores score(const std::vector<Criterion>& criteria, const CriteriaMatrix& measured) const override {
     Scores scores;

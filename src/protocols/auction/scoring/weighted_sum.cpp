@@ -1,6 +1,7 @@
-// Weighted sum with declared bounds, the default: each measure as a share of the way from its worst to its best bound,
-// times the weight of its criterion. The bounds are published with the call, so a score hangs on its own bid alone, and
-// no bid that loses can change who wins (compare min_max).
+// Weighted sum, the default: each normalised measure times the weight of its criterion. A criterion with a scale counts
+// as a share of the way from its worst to its best bound. Any other counts by its logarithm, as in the weighted product
+// model, so that neither its unit nor another bidder's measure matters. A score depends on its own bid alone, and no
+// bid that loses can change who wins (compare min_max).
 
 #include "words/auction/rules.hpp"
 
@@ -9,13 +10,15 @@ namespace {
 
 class WeightedSum final : public ScoringRule {
  public:
+  bool needs_scales() const override { return false; }
+
   Scores score(const std::vector<Criterion>& criteria, const CriteriaMatrix& measured) const override {
     WeightRow weights(measured.cols());
     CriteriaMatrix shares(measured.rows(), measured.cols());
     for (Eigen::Index j = 0; j < measured.cols(); j++) {
       const Criterion& criterion = criteria[static_cast<std::size_t>(j)];
       weights(j) = criterion.weight;
-      for (Eigen::Index i = 0; i < measured.rows(); i++) shares(i, j) = share_of_range(criterion, measured(i, j));
+      for (Eigen::Index i = 0; i < measured.rows(); i++) shares(i, j) = normalised_measure(criterion, measured(i, j));
     }
     Scores scores;
     scores.parts = (shares * weights.asDiagonal()) / kOne;
@@ -24,10 +27,10 @@ class WeightedSum final : public ScoringRule {
   }
 };
 
-const bool registered =
-    ScoringCatalog::add<WeightedSum>({.name = "weighted_sum",
-                                      .family = "auction",
-                                      .summary = "weighted sum of measures as shares of their declared bounds"});
+const bool registered = ScoringCatalog::add<WeightedSum>(
+    {.name = "weighted_sum",
+     .family = "auction",
+     .summary = "weighted sum of measures, by their ratios or as shares of stated bounds"});
 
 }  // namespace
 }  // namespace conclave

@@ -37,6 +37,9 @@ class ScoringRule {
   virtual bool independent() const { return true; }
   /// True if the score is worth minus price, in money. Only then does a unit of price equal a unit of score.
   virtual bool quasi_linear() const { return false; }
+  /// True if every criterion needs a finite `most`, which by default then follows from all invited bidders. Otherwise
+  /// a criterion can lack a scale (see has_scale).
+  virtual bool needs_scales() const { return true; }
 };
 
 struct ScoringKind {
@@ -156,6 +159,10 @@ inline Millionths share_of_range(const Criterion& criterion, Millionths measured
   const Millionths above = criterion.better == Better::higher ? measured - criterion.least : criterion.most - measured;
   return scaled(above, kOne, range);
 }
+
+/// Returns share_of_range() for a criterion with a scale. For any other it returns the logarithm of the measure to the
+/// base 4, negated if lower is better, so that a factor of 4 makes a difference of kOne in any unit.
+Millionths normalised_measure(const Criterion& criterion, Millionths measured);
 
 /// A component of `Catalog` as a parameter: its name, or `{ name: { options } }`.
 template <class Catalog>

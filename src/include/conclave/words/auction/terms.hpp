@@ -106,6 +106,14 @@ struct Criterion {
   }
 };
 
+/// The `most` of a criterion without a scale. A measure that reaches it counts as infinite.
+inline constexpr Millionths kUnbounded = 1000 * kMillionthsMax;
+
+/// False if the criterion has no upper bound, so that only ratios of its measures have a meaning.
+inline bool has_scale(const Criterion& criterion) {
+  return criterion.most != kUnbounded;
+}
+
 /// Returns the name of the criterion's measure, as a scenario writes it.
 inline std::string_view name(const Criterion& criterion) {
   const std::string_view custom = criterion.custom;

@@ -57,8 +57,8 @@ bool meets_published_limits(const AuctionTerms& terms, const AuctionTask& task, 
 bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const TaskOffer& offer,
                      const Assessment& assessment, const CustomMeasures& custom);
 
-/// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none. If
-/// neither quality nor performance is a criterion, both have their default ranges.
+/// Where an offer stands among others, by normalised_measure(); 0 where there is no criterion. If neither quality nor
+/// performance is a criterion, both count by their ratios.
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer);
 
 }  // namespace conclave

@@ -5,8 +5,8 @@
 // kept their promises, and who comes back under one new name after the other has none.
 //
 // Those estimates move slowly, so a low price would outweigh them for ever. A bidder is therefore *distrusted* once it
-// has broken more contracts in a row than accidents explain, and nothing that it promises counts. The cause may
-// pass, so it is tried again after a time that grows with each further failure.
+// has broken more contracts in a row than the accidents of other bidders explain, and nothing that it promises counts.
+// The cause may pass, so it is tried again after a time that grows with each further failure.
 //
 // Any other bidder without a recent contract gets a *trial* (trial_schedule.hpp).
 #pragma once
@@ -71,6 +71,8 @@ class History {
   struct Track {
     Breaches breaches;
     std::uint64_t contracts = 0;
+    std::uint64_t fulfilled = 0;  ///< its part of `fulfilled_`
+    std::uint64_t accidents = 0;  ///< its part of `accidents_`
     BetaReputation reputation;
     Calibration quality;
     Calibration performance;
@@ -83,7 +85,7 @@ class History {
   const Assessment& cached_assessment(const Track& track) const;
   void raise_for_trial(Assessment& assessment) const;
   void schedule_trials(const ContractEnded& contract, Track& track);
-  bool distrusts(const Breaches& breaches) const;
+  bool distrusts(const Track& track) const;
   void record(const ContractEnded& contract, Track& track) const;
 
   Learning learning_;
