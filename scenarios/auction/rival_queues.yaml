@@ -16,4 +16,4 @@ agents:
 stop_at: 60s
 checks: [auction_holders, auction_progress, auction_payments]
 expect:
-  values: { outcome.auction.done: 24, outcome.auction.awards: 34 }
+  values: { outcome.auction.done: 24, outcome.auction.awards: 35 }

@@ -24,9 +24,9 @@ class Criteria(CliTest):
         return self.market(*arguments, **keys)["outcome"]["auction"]["auctions"][0]["tasks"][0]["payment"]
 
     def test_each_measure_has_its_direction_and_scale_and_a_stated_one_wins(self):
-        for criteria, price in (("{ cost: 0.6, quality: 0.4 }", 10), ("{ cost: 1, quality: 9 }", 40),
+        for criteria, price in (("{ cost: 0.6, quality: 0.4 }", 10), ("{ cost: 1, quality: 19 }", 40),
                                 ("[{ of: cost, unit: EUR, weight: 0.6 }, { of: quality, unit: share, weight: 0.4 }]", 10),
-                                ("{ cost: 1, performance: 2 }", 70), ("{ cost: 1, performance: { weight: 2, most: 200 } }", 40),
+                                ("{ cost: 1, performance: 3 }", 70), ("{ cost: 1, performance: { weight: 3, most: 200 } }", 40),
                                 ("{ cost: { weight: 1, better: higher } }", 70)):
             with self.subTest(criteria):
                 self.assertEqual(price, self.price(f"criteria: {criteria}"))
@@ -71,9 +71,9 @@ class Criteria(CliTest):
         listed = "criteria: [{ of: cost, unit: EUR, most: 100, weight: 1 }, { of: completion, %s weight: 1 }]"
         keys = {"task": "operations: 50Mf",
                 "bidder": "members: [{ cost: 20, speed: 100Mf }, { cost: 30, speed: 1Gf }, { cost: 90, speed: 1Gf }]"}
-        self.assertEqual(30, self.price(listed % "most: 1,", **keys))
+        self.assertEqual(20, self.price(listed % "most: 10,", **keys))
         expected = self.market(listed % "", **keys)["fingerprint"]
-        self.assertEqual(20, self.price(listed % "unit: s,", **keys))
+        self.assertEqual(30, self.price(listed % "unit: s,", **keys))
         self.assertEqual(expected, self.run_json("out/scenario.yaml")["fingerprint"])
 
     def test_a_queue_that_outgrows_one_second_loses_no_task(self):
@@ -88,12 +88,13 @@ class Criteria(CliTest):
                 self.assertEqual(10, result["outcome"]["auction"]["done"])
 
     def test_one_weight_can_be_overridden_and_is_ranked(self):
-        self.assertEqual(40, self.price("criteria: { cost: 1, quality: 2 }", "--set", "agents.buyer.auctioneer.criteria.quality=9"))
+        self.assertEqual(40, self.price("criteria: { cost: 1, quality: 2 }", "--set",
+                                        "agents.buyer.auctioneer.criteria.quality=19"))
         ranking = self.conclave("sweep", "sensitivity", "s.yaml", "--path", "criteria", "--figure", "welfare", "--seeds", 1)
         self.assertIn("criteria.quality = 2 (stated)", ranking.stdout, ranking.stderr)
 
     def test_small_prices_are_noted_unless_they_count(self):
-        for options, reserve, note in (("", 100, "hardly counts"), ("", 1, ""),
+        for options, reserve, note in (("scales: { cost: 100 }", 100, "hardly counts"), ("", 100, ""), ("", 1, ""),
                                        ("scoring: min_max", 100, ""), ("mechanism: first_price", 100, ""),
                                        ("criteria: { cost: 1 }", 1, ""), ("criteria: { cost: 1 }, risk_aversion: 0", 100, ""),
                                        ("criteria: { cost: { weight: 1, most: 1 } }", 2, "`most` has no effect")):

@@ -102,7 +102,7 @@ class Pipeline(WasteTest):
         return self.write("scenario.yaml", json.dumps(document))
 
     def test_the_bound_of_the_work_shows_idle_contractors(self):
-        file = self.sell({}, 40)
+        file = self.sell({"machine": {"cores": 1, "speed": "1Gf"}}, 40)
         waste = self.run_json(file, "--no-trace")["outcome"]["auction"]["waste"]
         self.assertGreater(waste["makespan_ns"], 30e9)
         self.assertAlmostEqual(10, waste["work_lower_bound_ns"] / 1e9, delta=0.01)

@@ -1,6 +1,7 @@
 """A kind of task can have its own weights, so one auctioneer buys some tasks by price and others by quality."""
 
 import json
+import math
 import unittest
 
 from support import OK, USAGE, CliTest
@@ -54,7 +55,7 @@ agents:
         bids = result["outcome"]["auction"]["auctions"][1]["bids"]
         for bid, cost, quality in zip(bids, COSTS, QUALITIES, strict=True):
             believed = quality * bid["assessment"]["quality_calibration"]
-            self.assertAlmostEqual(0.25 * (1 - cost / max(COSTS)) + 0.75 * believed, bid["score"], delta=1e-5)
+            self.assertAlmostEqual(0.75 * math.log(believed, 4) - 0.25 * math.log(cost, 4), bid["score"], delta=1e-5)
         self.assertEqual(("bidder[1]", 30), self.awards(result)[1])
 
     def test_a_row_has_the_promises_of_its_bid_whatever_is_scored(self):
