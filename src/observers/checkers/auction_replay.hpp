@@ -2,8 +2,10 @@
 // functions that the published terms name, so a checker can run them.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -43,6 +45,24 @@ class AuctionReplay {
     return result;
   }
 
+  /// Returns the `count` best bids of each task whose bidders have won nothing: first the best of all tasks, then the
+  /// second best, and so on.
+  std::vector<ScoredBid> best_losers(std::vector<ScoredBid> bids, const Result& result, std::size_t count) const {
+    std::set<AgentId> winners;
+    for (const auto& [task, won] : result) winners.insert(won.first);
+    std::erase_if(bids, [&](const ScoredBid& bid) { return winners.contains(bid.bidder); });
+    std::ranges::sort(bids, mechanism_->by_score() ? better_score : better_price);
+
+    std::vector<std::vector<ScoredBid>> by_rank(count);
+    std::vector<std::size_t> ranks(opened_.tasks.size());
+    for (const ScoredBid& bid : bids)
+      if (ranks[bid.task] < count) by_rank[ranks[bid.task]++].push_back(bid);
+
+    std::vector<ScoredBid> best;
+    for (const std::vector<ScoredBid>& rank : by_rank) best.insert(best.end(), rank.begin(), rank.end());
+    return best;
+  }
+
   /// Scores these bids again, each at the price that `price_of` says. Bids above the reserve are left out.
   template <class PriceOf>
   std::vector<ScoredBid> score(const std::vector<ConsideredBid>& bids, PriceOf&& price_of) const {
@@ -61,6 +81,11 @@ class AuctionReplay {
   }
 
  private:
+  /// Without a scale, the cost of a distrusted bidder counts as the worst at any price.
+  static bool follows_price(const Criterion& criterion, Millionths measured) {
+    return criterion.of == Measure::cost && measured != kUnbounded;
+  }
+
   template <class PriceOf>
   void append_scored(const std::vector<ConsideredBid>& bids, std::size_t at, PriceOf&& price_of,
                      std::vector<ScoredBid>& all) const {
@@ -70,7 +95,7 @@ class AuctionReplay {
     for (std::size_t i = 0; i < bids.size(); i++)
       for (std::size_t j = 0; j < criteria.size(); j++)
         measured(static_cast<Eigen::Index>(i), static_cast<Eigen::Index>(j)) =
-            criteria[j].of == Measure::cost ? price_of(*bids[i]) : bids[i]->measured[j];
+            follows_price(criteria[j], bids[i]->measured[j]) ? price_of(*bids[i]) : bids[i]->measured[j];
     const Scores scores = checked_scores(opened_.terms, *rule_, measured);
     for (std::size_t i = 0; i < bids.size(); i++)
       all.push_back({.bidder = bids[i]->bidder,
