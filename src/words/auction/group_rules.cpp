@@ -79,6 +79,7 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
 
   if (const Value* asked = auctioneer.find("bidders"); asked && asked->is_list())
     return "bidders of several groups, which differ";
+  if (!option(auctioneer, "invite").empty()) return "calls that `invite` only some of the rivals";
   if (const Value* costs = bidder.find("costs"); costs && !costs->items.empty())
     return "costs that are given and not drawn";
   if (const Value* caller = bidder.find("caller"); caller && caller->is_map()) return "costs that come from a model";

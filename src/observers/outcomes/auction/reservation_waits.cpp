@@ -107,7 +107,8 @@ std::vector<Advisory> ReservationWaits::notes() const {
       waits_whole_window_ ? "for a whole `bid_window` (`close_early`)" : "while answers were slow or missing";
   return {{"reserved_bidders",
            fmt::format("tasks spent {:.0f}% of their time waiting for idle bidders that other auctions had reserved {}"
-                       "; raise the bidders' `capacity`, or use `mechanism: confirmed_contract_net`",
+                       "; raise the bidders' `capacity`, call fewer of them with `invite`, or use "
+                       "`mechanism: confirmed_contract_net`",
                        100 * share, 2 * full_windows_ > blocked_calls_ ? reason : "until their awards"),
            {{"calls", blocked_calls_},
             {"most_in_a_row", most_in_a_row_},

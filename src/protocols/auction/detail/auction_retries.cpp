@@ -4,6 +4,7 @@
 
 #include "core/assert.hpp"
 #include "core/backoff.hpp"
+#include "protocols/auction/selling/invitations.hpp"
 
 namespace conclave {
 
@@ -27,6 +28,9 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
   if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
+  const bool may_continue_pass = !again;
+  if (!again) again = next_call_with_other_sample(view.now, session, at);
+  const bool continues_pass = may_continue_pass && again;
   if (!again) again = next_call_with_all_bidders(view.now, session, at);
   if (!again) again = context_.queue.wait_for_bidders(view, session, at);
 
@@ -37,6 +41,8 @@ std::optional<AuctionRetries::NextCall> AuctionRetries::schedule_retry(const Vie
     again = state.due ? next_call_until_due(view.now, session, at) : next_call_after_failure(view.now, session, at);
   if (!again) return std::nullopt;
 
+  if (context_.invitations && !continues_pass)
+    context_.invitations->restart_pass_if_over(session, session.tasks[at].number);
   context_.schedule.schedule_call(view.now, session.tasks[at].number, *again, out);
   return NextCall{.latest = *again, .is_for_silent_bidders = is_for_silent_bidders};
 }
@@ -84,6 +90,15 @@ std::optional<Time> AuctionRetries::next_call_without_slack(Time now, const Sess
 
   context_.schedule.rush(task.number);
   return context_.queue.enqueue(now, task.number);
+}
+
+/// The next sample has other bidders, so it need not wait for the release of these.
+std::optional<Time> AuctionRetries::next_call_with_other_sample(Time now, const Session& session, std::size_t at) {
+  if (session.invited.empty() || session.states[at].attempts > 0) return std::nullopt;
+  if (!context_.invitations->continue_pass(session, session.tasks[at].number)) return std::nullopt;
+
+  context_.schedule.keep(session.tasks[at]);
+  return now;
 }
 
 /// A bidder that has failed at a task would win it again with the same bid. One that was only busy has not failed.
@@ -142,12 +157,15 @@ std::optional<Time> AuctionRetries::next_call_after_failure(Time now, const Sess
   return ranking_left ? now : next_call_after_backoff(now, task.number);
 }
 
-/// The delay doubles with each earlier call, except those after which the task only waited for busy bidders.
+/// The delay doubles with each earlier call, except those after which the task only waited for busy bidders or went to
+/// another sample.
 Time AuctionRetries::next_call_after_backoff(Time now, std::uint64_t task) {
   constexpr std::uint32_t kDoublingsMax = 5;
-  const std::uint32_t calls = context_.schedule.at(task).calls, busy_retries = context_.queue.busy_retries(task);
-  CONCLAVE_ASSERT(calls > busy_retries);
-  const std::uint32_t doublings = std::min(calls - busy_retries - 1, kDoublingsMax);
+  const std::uint32_t calls = context_.schedule.at(task).calls;
+  const std::uint32_t samples = context_.invitations ? context_.invitations->further_samples(task) : 0;
+  const std::uint32_t uncounted = context_.queue.busy_retries(task) + samples;
+  CONCLAVE_ASSERT(calls > uncounted);
+  const std::uint32_t doublings = std::min(calls - uncounted - 1, kDoublingsMax);
 
   Time& free_at = retries_free_at_[doublings];
   const Time again = std::max(now + backed_off(context_.options.call_again, doublings), free_at);
@@ -156,18 +174,22 @@ Time AuctionRetries::next_call_after_backoff(Time now, std::uint64_t task) {
 }
 
 bool AuctionRetries::another_call_may_help(const Session& session, std::size_t at) const {
+  if (!session.invited.empty() && context_.invitations->has_unheard_bidders(session, session.tasks[at].number))
+    return true;
+
   const TaskState& state = session.states[at];
+  const std::size_t asked = session.field(context_.asked);
   if (state.attempts > 0)
     return state.maybe_lost || context_.mechanism.in_rounds() || session.busy_bidders() > 0 ||
-           session.bids.size() + session.declined.size() + session.excluded.size() < context_.asked;
+           session.bids.size() + session.declined.size() + session.excluded.size() < asked;
 
   const bool is_retry = failures_.contains(session.tasks[at].number);
   // Each bidder gets one task of a lot, so the bids that were lost may be the ones that this task needed.
   const std::size_t bids = session.bids.size();
-  if (bids > 0) return bids < session.tasks.size() && bids + session.declined.size() < context_.asked;
+  if (bids > 0) return bids < session.tasks.size() && bids + session.declined.size() < asked;
   // Busy bidders do not start the retries, because `busy_retries` and `busy_wait` decide how long a task waits for
   // them.
-  return session.declined.size() < context_.asked || (is_retry && session.busy_bidders() > 0);
+  return session.declined.size() < asked || (is_retry && session.busy_bidders() > 0);
 }
 
 /// The bidders that have asked for more time than even a rushed call could allow.

@@ -70,7 +70,7 @@ bool CallQueue::is_short_of_time(Time now, const Session& session) const {
   if (std::ranges::any_of(session.states, &TaskState::rushed)) return true;
 
   const bool will_wait =
-      session.bids.empty() && session.declined.size() == context_.asked && session.busy_bidders() > 0;
+      session.bids.empty() && session.declined.size() == session.field(context_.asked) && session.busy_bidders() > 0;
   return session.due && (waiting_->in_use() || will_wait) &&
          repeated(context_.times.longest_bidding(), kTimeLeftPerBiddingTime * (waiting_->size() + 1)) >
              context_.times.last_plain_call(session.tasks.front(), *session.due) - now;
@@ -184,7 +184,7 @@ void CallQueue::note_call_result(const View& view, const Session& ended, Outbox&
   WaitingTasks::CallResult result{.awarded = std::ranges::any_of(ended.states, has_contract),
                                   .outdated = ended.overlapped || !ended.skipped.empty(),
                                   .idle = idle_bidders(ended)};
-  result.spare = !result.idle.empty() || (result.awarded && context_.asked == 1);
+  result.spare = !result.idle.empty() || (result.awarded && (context_.asked == 1 || !ended.invited.empty()));
   result.only_own = !result.awarded && waits_for_workers(ended.states.front()) && lacks_bidder(ended, 0) &&
                     !bidders_were_reserved(view, ended);
   waiting_->note(result);

@@ -30,7 +30,7 @@ void CallTimes::measure_answers(Time now, const Session& session, std::uint32_t 
   CONCLAVE_ASSERT(session.settled);
 
   const bool full = session.deadline - session.opened == longest_bidding_ && now >= session.deadline;
-  const bool missing = session.bids.size() + session.declined.size() + session.excluded.size() < asked;
+  const bool missing = session.bids.size() + session.declined.size() + session.excluded.size() < session.field(asked);
   if ((full || !missing || session.closed_early) && session.slowest_answer > Duration())
     extra_round_trip_ = std::max(Duration(), session.slowest_answer + session.slowest_answer / 4 - sale_times_.bidding);
 

@@ -41,11 +41,12 @@ std::size_t Session::busy_bidders() const {
 bool Session::all_answered(const std::vector<AgentRange>& bidders) const {
   std::size_t asked = 0;
   for (const AgentRange group : bidders) asked += group.count;
-  if (bids.size() + declined.size() + excluded.size() < asked) return false;
-  for (const AgentRange group : bidders)  // the sum counts a bidder twice if it has both bid and declined
-    for (const AgentId bidder : group)
-      if (!bids.contains(bidder) && may_keep_room(bidder)) return false;
-  return true;
+  if (bids.size() + declined.size() + excluded.size() < field(asked)) return false;
+
+  // The sum counts a bidder twice if it has both bid and declined.
+  bool is_missing = false;
+  for_each_invited(bidders, [&](AgentId bidder) { is_missing |= !bids.contains(bidder) && may_keep_room(bidder); });
+  return !is_missing;
 }
 
 bool Session::holds_contract(AgentId bidder) const {

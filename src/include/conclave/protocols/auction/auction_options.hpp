@@ -142,6 +142,7 @@ struct AuctioneerOptions {
   std::optional<Duration> shortest_window{};  ///< derived, unless the window is given
   std::optional<RecordScope> records{};
   ScaleOptions scales{};
+  std::optional<std::uint32_t> invite{};  ///< Without a value, every call goes to all bidders.
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

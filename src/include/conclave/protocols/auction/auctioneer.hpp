@@ -39,6 +39,7 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
 
 class AdaptiveWindow;
 class InputLink;
+class Invitations;
 
 class Auctioneer final : public Protocol, public Prefetchable {
  public:
@@ -156,6 +157,7 @@ class Auctioneer final : public Protocol, public Prefetchable {
   std::uint64_t first_sale_ = 0;  ///< see numbering_base()
   const std::unique_ptr<InputLink> input_link_;
   const std::unique_ptr<AdaptiveWindow> window_;  ///< null unless the window adapts
+  const std::unique_ptr<Invitations> invitations_;  ///< null without `invite`
   CallQueue queue_;
   AuctionRetries retries_;
 };

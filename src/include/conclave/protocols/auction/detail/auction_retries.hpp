@@ -14,6 +14,9 @@
 // the transfer of the input has used up the promised time, the contract is cancelled at the due time, and the bidder is
 // not blamed.
 //
+// With `invite`, a task that a sample of the bidders has not taken is offered to the next sample at once. That is no
+// attempt, and the other rules apply to the last call of such a pass (selling/invitations.hpp).
+//
 // An attempt is an award, or an auction without an award.
 #pragma once
 
@@ -31,11 +34,13 @@
 
 namespace conclave {
 
+class Invitations;
+
 /// Decides whether and when a task is offered again, and owns each task's budget of attempts and recalls, which it
 /// never exceeds. A function that takes a session concerns its task at the position `at`.
 class AuctionRetries {
  public:
-  /// The other parts of the auctioneer, which must outlive this one. It changes only the last three.
+  /// The other parts of the auctioneer, which must outlive this one. It changes only the last four.
   struct Context {
     const AuctioneerOptions& options;
     const Mechanism& mechanism;
@@ -45,6 +50,8 @@ class AuctionRetries {
     TaskLimits& limits;
     CallSchedule& schedule;
     CallQueue& queue;
+    /// Null without `invite`.
+    Invitations* invitations = nullptr;
   };
   struct NextCall {
     Time latest;
@@ -77,6 +84,7 @@ class AuctionRetries {
   std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at);
   std::optional<Time> wait_for_link(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
+  std::optional<Time> next_call_with_other_sample(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_with_all_bidders(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);

@@ -74,6 +74,8 @@ struct Session {
   Duration slowest_answer{};  ///< from the call to the latest bid or refusal to bid
   bool closed_early = false;  ///< the bidding, or its first round, has ended before its time
   std::set<AgentId> withdrawn{};      ///< No bid of these bidders counts, even if it arrives after the withdrawal.
+  /// The bidders that the call went to, in ascending order. It is empty if it went to all that are not excluded.
+  std::vector<AgentId> invited{};
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.
@@ -83,9 +85,21 @@ struct Session {
   std::string why_no_bids(std::size_t asked) const;
   /// That have declined for lack of room.
   std::size_t busy_bidders() const;
-  /// True if each of these bidders has bid, has declined or is excluded.
+  /// False if the call went to a sample that lacks this bidder.
+  bool is_invited(AgentId bidder) const { return invited.empty() || std::ranges::binary_search(invited, bidder); }
+  /// The number of the market's `bidders` that are invited or excluded.
+  std::size_t field(std::size_t bidders) const { return invited.empty() ? bidders : invited.size() + excluded.size(); }
+  /// Calls `visit` in ascending order for the sample of the call, or for all these bidders if it has none.
+  template <class Visit>
+  void for_each_invited(const std::vector<AgentRange>& bidders, const Visit& visit) const {
+    for (const AgentId bidder : invited) visit(bidder);
+    if (!invited.empty()) return;
+    for (const AgentRange group : bidders)
+      for (const AgentId bidder : group) visit(bidder);
+  }
+  /// True if each of these bidders has bid, has declined, is excluded or is not invited.
   bool all_answered(const std::vector<AgentRange>& bidders) const;
-  /// True unless the bidder has declined or is excluded. A bidder keeps room from the call on.
+  /// True unless the invited bidder has declined or is excluded. A bidder keeps room from the call on.
   bool may_keep_room(AgentId bidder) const { return !declined.contains(bidder) && !excluded.contains(bidder); }
   bool holds_contract(AgentId bidder) const;
   /// Whether every task is under way or over: then the losers need wait no longer.
