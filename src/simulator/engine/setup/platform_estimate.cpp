@@ -166,9 +166,12 @@ AgentsEstimate PlatformEstimate::of(AgentRange agents) const {
   const std::scoped_lock lock(mutex_);
   AgentsEstimate costs = summary(span_of(agents)).costs;
   costs.count = agents.count;
-  // A single agent has the speed of its own host, and not that of the slowest host of its group.
-  if (agents.count == 1 && index(agents.first) < placed_.size())
-    costs.speed = {static_cast<std::uint64_t>(hosts_[placed_[index(agents.first)]].speed)};
+  // A single agent has the speed and the cores of its own host, and not the extremes of its group.
+  if (agents.count == 1 && index(agents.first) < placed_.size()) {
+    const Host& own = hosts_[placed_[index(agents.first)]];
+    costs.speed = {static_cast<std::uint64_t>(own.speed)};
+    costs.host_cores = own.cores;
+  }
   return costs;
 }
 
