@@ -22,6 +22,7 @@ constexpr std::pair<std::string_view, std::string_view> kSharedSettings[] = {
     {"overlay", "uses an overlay"},
     {"crypto", "uses signatures"},
     {"wall_clock", "reads the wall clock"},
+    {"host_price", "has a cost for the time of its hosts"},
     {"host", "computes or transfers data on its host"},
     {"workload.tokens", "calls a model with the token counts of requests"},
     {"workload.models", "calls the model that a request names"}};

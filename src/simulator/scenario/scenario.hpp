@@ -190,6 +190,9 @@ struct GroupSection {
   std::shared_ptr<const PlacesSection> places;
   std::shared_ptr<const ExecutionSection> execution;
   std::shared_ptr<const PerAgentSection> per_agent;
+  struct HostPriceKey {};
+  /// It holds nothing, because the price is read from the resolved scenario (core/groups/host_price.hpp).
+  [[no_unique_address]] HostPriceKey host_price{};
   static const ParamTable& params();
 };
 

@@ -66,6 +66,12 @@ std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t 
   return listed_value(tasks, task_index, costs, name, number);
 }
 
+Millionths TimeCost::of(std::uint64_t operations) const {
+  constexpr double kSecondsPerHour = 3600;
+  const double hours = static_cast<double>(operations) / static_cast<double>(performance) / kSecondsPerHour;
+  return std::llround(std::min(hours * static_cast<double>(price), static_cast<double>(kMillionthsMax)));
+}
+
 std::optional<Millionths> BidderAbility::quality_at(const AuctionTask& task) const {
   if (!by_task) return quality;
 
@@ -89,6 +95,7 @@ std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t
                                       : cost_least + static_cast<Millionths>(draw_below(
                                                          draws.child(1).child(auctioneer_key).at(task.number), range));
 
+  if (own && time_cost) *own += time_cost->of(task.operations);
   if (own && place && task.place)
     *own += static_cast<Millionths>(Place::distance(*place, *task.place) * static_cast<double>(way_cost));
   return own;

@@ -1,8 +1,12 @@
 """The speed that a group gives to its hosts, and the speed that bidders only promise."""
 
+import json
+import math
+import statistics
 import unittest
 
 from support import USAGE, CliTest
+from sweep_support import Sweeps
 
 MARKET = """\
 agents:
@@ -20,6 +24,17 @@ TEAM = """\
 agents:
   - { group: member, count: 4, stack: [hierarchy_member], host_speed: 500Mf }
   - { group: owner, stack: [job_owner], job_owner: { job: { graph: [{ work: 1Gf }] } }, workload: { requests: 1 } }
+"""
+SAMPLED = """\
+agents:
+  - group: buyer
+    stack: [auctioneer]
+    auctioneer: { criteria: { performance: 1 }, tasks: [{ operations: 1Gf }] }
+    workload: { requests: 1 }
+  - group: bidder
+    count: 20
+    stack: [bidder]
+    host_speed: { distribution: lognormal, mean: 1Gf, shape: 0.5 }
 """
 
 
@@ -70,6 +85,59 @@ class HostSpeed(CliTest):
                               (MARKET.replace("host_speed", "speed"), "unknown key `speed`(?s:.*)`host_speed")):
             result = self.expect(USAGE, self.conclave("validate", self.write("s.yaml", text)))
             self.assertRegex(result.stderr, rf"s\.yaml:9:\d+: error: {message}")
+
+
+class SampledSpeeds(Sweeps):
+    def speeds(self, *arguments: str) -> list[float]:
+        """The speed of each bidder in Gf, as it declares it at the start."""
+        self.run_json(self.write("s.yaml", SAMPLED), "-o", "out", "--trace", *arguments)
+        events = map(json.loads, (self.folder / "out/trace.jsonl").read_text().splitlines())
+        return [event["record"]["performance"] / 1e9 for event in events if event.get("record", {}).get("name") == "bidder_ability"]
+
+    def test_speeds_follow_their_distribution(self) -> None:
+        logarithms = [math.log(speed) for speed in self.speeds("--set=agents.bidder.count=1000")]
+        self.assertAlmostEqual(-0.5 ** 2 / 2, statistics.mean(logarithms), delta=3 * 0.5 / 1000 ** 0.5)
+        self.assertAlmostEqual(0.5, statistics.stdev(logarithms), delta=3 * 0.5 / 2000 ** 0.5)
+
+    def test_speeds_stay_within_their_bounds(self) -> None:
+        for keys, bounds in (("", (0.1, None)), (", least: 500Mf, cap: 2Gf", (0.5, 2)), (", cap: 50Mf", (0.05, 0.05))):
+            speeds = self.speeds("--set=agents.bidder.count=100",
+                                 f"--set=agents.bidder.host_speed={{distribution: exponential, mean: 1Gf{keys}}}")
+            self.assertEqual(bounds, (min(speeds), bounds[1] and max(speeds)))
+
+    def test_a_larger_group_keeps_the_speeds_of_a_smaller_one(self) -> None:
+        speeds = self.speeds()
+        self.assertEqual(speeds, self.speeds("--set=agents.bidder.count=50", "--set=agents.buyer.count=2")[:20])
+        self.assertNotEqual(speeds, self.speeds("--seed=2"))
+
+    def test_the_stored_scenario_reproduces_the_run(self) -> None:
+        first = self.run_json(self.write("s.yaml", SAMPLED), "-o", "out")
+        self.assertEqual(first["fingerprint"], self.run_json("out/scenario.yaml", "--strict")["fingerprint"])
+
+    def test_in_a_sweep_the_fastest_surviving_host_does_the_task(self) -> None:
+        expected = []
+        for seed in 1, 2:
+            speeds = self.speeds(f"--seed={seed}")
+            expected += [1 / max(speeds[2:count]) for count in (4, 20)]
+
+        self.write("sweep.yaml", """\
+scenario: s.yaml
+set: { faults: [{ behaviour: crash, agents: "bidder[0..1]", at: 0s }] }
+parameters: [{ grid: { agents.bidder.count: [4, 20] } }]
+repetitions: 2
+metrics: { busy: outcome.auction.busy_ns }
+""")
+        self.run_sweep("--jobs", "1")
+        for own, measured in zip(sorted(expected), sorted(float(row["value"]) for row in self.rows()), strict=True):
+            self.assertAlmostEqual(own, measured / 1e9, places=6)
+
+    def test_errors(self) -> None:
+        for keys, message in (("mean: 1Gf, distribution: lognormal", "`distribution: lognormal` needs a `shape`"),
+                              ("mean: 1Gf, deviation: 1Gf", "`deviation` has no effect here"),
+                              ("mean: 1Gf, least: 2Gf, cap: 1Gf", "`least` is 2Gf, above the `cap` of 1Gf"),
+                              ("mean: 0f", "`0f` is out of range"), ("mean: 1s", "`1s`"), ("least: 1Gf", "`mean`")):
+            result = self.conclave("validate", self.write("s.yaml", SAMPLED), f"--set=agents.bidder.host_speed={{{keys}}}")
+            self.assertIn(message, self.expect(USAGE, result).stderr)
 
 
 if __name__ == "__main__":

@@ -29,6 +29,7 @@ BY_TYPE = {
     "probability": ["40%", "100%", "0%"],
     "drift": ["90%"],
     "speed": ["50Mf", "8Gf"],
+    "price per time": ["36/h"],
     "bandwidth": ["100kbps", "1Mbps"],
     "text": ["other"],
 }

@@ -247,8 +247,8 @@ enum class CoveredAgents : std::uint8_t {
 
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
-  /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
-  /// nothing reads is reported. A component that leaves this empty is assumed to read them all.
+  /// `overlay`, `crypto`, `wall_clock` and `host_price`, each optionally followed by ` if CONDITION`; or `nothing`. A
+  /// setting that nothing reads is reported. A component that leaves this empty is assumed to read them all.
   /// `workload.tokens` and `workload.models` are settings too. Replayed token counts and models reach only a protocol
   /// that lists them, but a Python `ModelAgent` without `reads` gets the token counts.
   std::string_view reads{};

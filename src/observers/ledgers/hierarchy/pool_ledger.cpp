@@ -97,12 +97,18 @@ std::vector<TimeWindow> PoolLedger::periods_on(AgentId worker) const {
 
 Duration PoolLedger::paid_time(Time end, bool has_open_jobs) const {
   Duration total{};
-  for (const auto& [first, pool] : pools_) {
-    const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
-    for (const AgentId member : pool.members)
-      for (const TimeWindow& period : periods_on(member))
-        total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
-  }
+  for (const auto& [first, pool] : pools_) total += paid_time(roster_.group_of(first), end, has_open_jobs);
+  return total;
+}
+
+Duration PoolLedger::paid_time(const Group& group, Time end, bool has_open_jobs) const {
+  const Pool& pool = pools_.at(group.agents.first);
+  const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
+
+  Duration total{};
+  for (const AgentId member : pool.members)
+    for (const TimeWindow& period : periods_on(member))
+      total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
   return total;
 }
 

@@ -17,6 +17,7 @@
 #include "core/faults/fault_events.hpp"
 #include "core/field_access.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/groups/host_price.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"
@@ -275,6 +276,10 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     job_changes_.add_to(out);
     progress_.policies().add_to(out);
     if (pool_.is_used()) out["pool"] = {{"starts", pool_.starts()}, {"worker_ns", paid_time(end).count()}};
+    if (const std::optional<Rent> own = rent(end)) {
+      out["paid"] = own->amount;
+      out["paid_hosts"] = own->hosts;
+    }
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
@@ -313,6 +318,8 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     if (pool_.is_used())
       figures.add_key(fmt::format("{}, and {} of paid worker time", counted(pool_.starts(), "worker start"),
                                   rounded(paid_time(end))));
+    if (const std::optional<Rent> own = rent(end))
+      figures.add_key(fmt::format("paid {:g} for {}", own->amount, counted(own->hosts, "host")));
     const auto offered_at = [](const auto& job) { return job.second.submitted.value_or(kNever); };
     const auto& [first_id, first] = *std::ranges::min_element(jobs_, {}, offered_at);
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(first_id))
@@ -339,6 +346,11 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   std::vector<Advisory> notes(const RunEnd& end) const override { return progress_.notes(end.at); }
 
  private:
+  /// The cost of the members whose groups have a `host_price`.
+  struct Rent {
+    double amount = 0;
+    std::uint64_t hosts = 0;
+  };
   struct TaskRun {
     std::string name;
     Time started;
@@ -391,6 +403,29 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   Duration paid_time(const RunEnd& end) const {
     return pool_.paid_time(end.at, progress_.jobs().count(end.at).open() > 0);
+  }
+
+  /// An elastic pool pays while its workers are on. Any other member that has ever had a place is paid for the whole
+  /// period of the work, even if it fails. Returns nothing if no hierarchy has a price.
+  std::optional<Rent> rent(const RunEnd& end) const {
+    std::optional<Rent> total;
+    for (const Group& group : roster_.groups()) {
+      const std::optional<PriceRate> price = host_price_of(estimate_, group);
+      if (!price || !designing_groups_.contains(&group)) continue;
+
+      const bool is_elastic = pool_.is_elastic(group.agents.first);
+      std::uint64_t hosts = 0;
+      for (const AgentId member : group.agents)
+        hosts += is_elastic ? !pool_.periods_on(member).empty() : ever_placed_.contains(member);
+      const double time_s = is_elastic
+                                ? seconds(pool_.paid_time(group, end.at, progress_.jobs().count(end.at).open() > 0))
+                                : static_cast<double>(hosts) * seconds(end.measured.until - end.measured.from);
+
+      if (!total) total.emplace();
+      total->amount += price->for_seconds(time_s);
+      total->hosts += hosts;
+    }
+    return total;
   }
 
   ComputeSpeed host_speed(AgentId member) const { return estimate_.of({member, 1}).speed; }
@@ -522,6 +557,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   }
 
   void on_ready(const Event& event) {
+    ever_placed_.insert(event.agent);
     if (down_since_) down_ += event.time - *down_since_;
     down_since_.reset();
   }
@@ -578,6 +614,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
+    ever_placed_.insert(event.agent);
     managers_[event.agent] = joined.manager;
     placeless_.erase(event.agent);
     term_of(event) = std::max(term_of(event), joined.epoch.term);
@@ -925,6 +962,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   PredictionMarks marks_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
+  std::set<AgentId> ever_placed_;
   std::map<AgentId, AgentId> managers_;  ///< of each member, when it last took a place
   RecordPtr designed_;
   AgentId narrowed_by_ = kNobody;  ///< The last root that has halved the span.

@@ -94,6 +94,10 @@ std::vector<ResultKeys> hierarchy_course_keys() {
       {"staffing{members available predicted_ns deadline_ns members_most unmet_choices}",
        "the first choice under `staffing: fewest`, the largest staff, and the choices at which no size met a deadline"},
       {"pool{starts worker_ns}", "starts of workers under `elastic`, and the sum of the times for which they were on"},
+      {"paid",
+       "the members' `host_price` times `pool.worker_ns` under `elastic`, and otherwise times the period of the work "
+       "for each member that has had a place"},
+      {"paid_hosts", "the members that `paid` includes"},
       {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_shared_ns stale_refused reorganisations", "changes of the structure"},
       {"places_taken", "places that members have taken, from the events `member_joined` and `structure_ready`"},

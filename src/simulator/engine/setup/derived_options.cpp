@@ -7,6 +7,7 @@
 #include "core/derivation.hpp"
 #include "core/estimates/protocol_growth.hpp"
 #include "core/groups/agent_options.hpp"
+#include "core/groups/host_price.hpp"
 #include "core/link_rule.hpp"
 #include "core/messages/message_rule.hpp"
 #include "simulator/engine/setup/options_to_keep.hpp"
@@ -129,6 +130,10 @@ const Value* DerivedOptions::find(std::string_view group, std::string_view compo
     return scenario_.resolved.find("agents")->items[position].find(component);
   if (component == kExecutionOptions && scenario_.groups[position].execution)
     return scenario_.resolved.find("agents")->items[position].find(kExecutionKey);
+  if (component == kHostPriceOption) {
+    const Value* price = scenario_.resolved.find("agents")->items[position].find(kHostPriceKey);
+    return price && price->is_scalar() ? price : nullptr;  // A map has the options of a user's component.
+  }
   if (component == kOptionSets && sets_.contains(position)) return &sets_.at(position).description();
   return stacks_.empty() ? options_in(scenario_.groups[position], component) : options_in(stacks_[position], component);
 }

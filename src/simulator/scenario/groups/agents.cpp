@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "core/group_rules.hpp"
+#include "core/groups/host_price.hpp"
 #include "core/host/clock_options.hpp"
 #include "core/options/scenario_defaults.hpp"
 #include "simulator/scenario/draft.hpp"
@@ -36,11 +37,12 @@ bool is_component(std::string_view name) {
 }
 
 /// A user's protocol or layer can have the name of a key of groups. A map under that key then holds its options, unless
-/// the key takes a map itself. `execution` and `per_agent` yield too, because components had these names first.
+/// the key takes a map itself. `execution`, `per_agent` and `host_speed` yield too, because components could have these
+/// names before the keys took maps.
 bool holds_component_options(const Value& entry, const Value::Entry& key) {
   const Value* stack = entry.find("stack");
   if (!stack || !key.value.is_map() || std::ranges::count(stack->items, key.key, &Value::text) == 0) return false;
-  if (key.key == kExecutionKey || key.key == kPerAgentKey) return true;
+  if (key.key == kExecutionKey || key.key == kPerAgentKey || key.key == "host_speed") return true;
   return !std::ranges::find(GroupSection::params().params(), key.key, &ParamTable::Param::name)->section;
 }
 
@@ -192,6 +194,7 @@ bool enrol(const Value& entry, const GroupSection& group, Draft& draft) {
 
 Value resolved(const GroupSection& group, const Value& written, const Draft& draft) {
   Value map = GroupSection::params().write(&group);
+  if (const Value* price = written.find(kHostPriceKey); price && price->is_scalar()) map.set(kHostPriceKey, *price);
   if (group.workload) map.set("workload", resolved_workload(*group.workload));
   for (const LayerCatalog::Chosen& layer : group.layers) set_options(map, layer);
   if (!group.protocol.options.entries.empty())
@@ -241,6 +244,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
   if (!enrol(entry, group, draft)) return false;
+  complete_host_speed(group, draft.scenario.seed);
   complete_stake(group, draft);
   complete_plan(entry, group, draft);
   read_per_agent(group, draft);

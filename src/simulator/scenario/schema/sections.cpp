@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/groups/host_price.hpp"
 #include "core/host/clock_options.hpp"
 #include "core/setting_scope.hpp"
 #include "simulator/scenario/groups/access_link.hpp"
@@ -212,6 +213,17 @@ const ParamTable& CryptoSection::params() {
   return table;
 }
 
+template <>
+struct ParamType<GroupSection::HostPriceKey> {
+  static std::string name() { return ParamType<PriceRate>::name(); }
+  static std::string schema() { return ParamType<PriceRate>::schema(); }
+  static std::optional<GroupSection::HostPriceKey> read(const Value& value, Diagnostics& diagnostics) {
+    ParamType<PriceRate>::read(value, diagnostics);
+    return std::nullopt;
+  }
+  static Value write(GroupSection::HostPriceKey) { return {}; }
+};
+
 const ParamTable& GroupSection::params() {
   static const auto table =
       Params<GroupSection>()
@@ -238,9 +250,13 @@ const ParamTable& GroupSection::params() {
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
           .add("host_speed", &GroupSection::host_speed,
-               "speed of one core of the group's hosts, or a list with one speed for each agent; it replaces the "
-               "`speed` of a generated platform or a graph")
+               "speed of one core of the group's hosts, a list with one speed for each agent, or a distribution from "
+               "which each is sampled; it replaces the `speed` of a generated platform or a graph")
           .only_if("processors is shared or stack reads host")
+          .add(kHostPriceKey, &GroupSection::host_price,
+               "price of one of the group's hosts, such as `0.4/h`; a hierarchy pays it for its members, and a bidder "
+               "without stated costs charges it for the core time of a task")
+          .only_if("stack reads host_price")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given")
           .add(kPerAgentKey, &GroupSection::per_agent,
                "entries that give some agents other options; a later entry wins");

@@ -12,6 +12,7 @@
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/scenario/document/yaml.hpp"
+#include "simulator/scenario/groups/host_speed.hpp"
 #include "simulator/scenario/groups/stake_section.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
 #include "tools/explorer/shrinking/counterexample_file.hpp"
@@ -211,11 +212,17 @@ std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, con
   return faults;
 }
 
+/// Writes out what the loader has sampled, which a search keeps when it changes the seed.
+void pin_samples(Value& document, const Scenario& scenario) {
+  pin_stake(document, scenario);
+  pin_host_speeds(document, scenario);
+}
+
 }  // namespace
 
 FaultCase SearchedDocuments::case_of(const Schedule& schedule, bool layered) const {
   Value document = own_document(request.file, variant.overrides(variant.extended_stop));
-  pin_stake(document, variant.quick);
+  pin_samples(document, variant.quick);
   FaultCase all{without_hidden_behaviours(variant.quick, schedule).value_or(faults_in(document)),
                 seed_of(schedule).value_or(variant.quick.seed)};
   const Value added = as_faults(schedule, variant.quick, layered);
@@ -236,7 +243,7 @@ Value SearchedDocuments::of(const FaultCase& faults, Duration stop_at, std::opti
 Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::string>& set) const {
   Value document = own_document(request.file, set);
   remove_key(document, "stop_after_work");  // the search has judged its executions at `stop_at`
-  pin_stake(document, variant.quick);       // the file may get another seed
+  pin_samples(document, variant.quick);     // the file may get another seed
   document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
   document.set("faults", Value::list(faults.faults));
   move_document(document, variant.quick, inputs, request.out);
@@ -251,7 +258,7 @@ std::string SearchedDocuments::command(const Schedule& schedule, bool layered) c
 
   const Value own = own_document(request.file, set);
   Value pinned = own;
-  pin_stake(pinned, variant.quick);
+  pin_samples(pinned, variant.quick);
   if (!faults.faults.empty()) pinned.set("faults", Value::list(faults.faults));
   for (const Value::Entry& entry : pinned.entries)
     if (const Value* before = own.find(entry.key); !before || flow_text(*before) != flow_text(entry.value))

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/options/price_rate.hpp"
 #include "protocols/auction/bidding/strategy.hpp"
 #include "protocols/auction/own_data.hpp"
 #include "protocols/models/caller/caller_options.hpp"
@@ -71,6 +72,7 @@ struct BidderOptions : BidderTraits {
   CostTable costs;
   std::optional<CallerOptions> caller{};
   std::optional<QualityTable> qualities{};
+  std::optional<PriceRate> time_cost{};  ///< derived from the group's `host_price` (bidding/time_cost.hpp)
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

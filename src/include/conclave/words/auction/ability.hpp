@@ -72,6 +72,20 @@ struct BidderResources {
   }
 };
 
+/// What a bidder pays for the core time of its tasks.
+struct TimeCost {
+  /// The price of its whole host for one hour.
+  Millionths price = 0;
+  /// The operations per second of all cores of that host together.
+  std::uint64_t performance = 1;
+  static void fields(auto& self, auto& field) {
+    field("price", self.price);
+    field("performance", self.performance);
+  }
+  /// The cost of this many operations, rounded to the nearest millionth.
+  Millionths of(std::uint64_t operations) const;
+};
+
 struct BidderAbility : RecordOf<BidderAbility> {
   static constexpr std::string_view kName = "bidder_ability";
   /// The minimum of the cost that is sampled for each task.
@@ -88,6 +102,8 @@ struct BidderAbility : RecordOf<BidderAbility> {
   std::optional<BidderResources> resources{};
   /// Listed qualities, which replace `quality`. They are looked up like listed costs.
   std::optional<KnownQualities> by_task{};
+  /// It is added to the listed or sampled cost.
+  std::optional<TimeCost> time_cost{};
   static void fields(auto& self, auto& field) {
     field("cost_least", self.cost_least);
     field("cost_most", self.cost_most);
@@ -98,6 +114,7 @@ struct BidderAbility : RecordOf<BidderAbility> {
     field("quality", self.quality);
     field("performance", self.performance);
     optional_part(field, "resources", self.resources);
+    optional_part(field, "time_cost", self.time_cost);
   }
   /// Returns the quality that the bidder delivers at a task, or nothing if its listed qualities exclude the task.
   std::optional<Millionths> quality_at(const AuctionTask& task) const;

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
+#include "core/groups/host_price.hpp"
 #include "simulator/run/results/phases/finished_run.hpp"
 #include "simulator/scenario/expectations/known_results.hpp"
 #include "simulator/trace/counters/usage_history.hpp"
@@ -67,9 +68,17 @@ PerformanceMeter::PerformanceMeter(const Scenario& scenario, const ResultDetail&
                                    std::vector<Observer*>& observers) {
   if (scenario.resolved.find("measure") || detail.asks_for("messages_per_unit") || detail.asks_for("bytes_per_unit"))
     observers.push_back(&sends_.emplace());
+
+  for (const Value& group : scenario.resolved.find("agents")->items)
+    if (const Value* price = group.find(kHostPriceKey); price && price->is_scalar()) paid_ = 0;
 }
 
 void PerformanceMeter::add_cost(std::string_view name, const Outcome& outcome, const RunEnd& end) {
+  if (paid_) {
+    const nlohmann::ordered_json value = outcome.value(end);
+    if (const auto paid = value.find("paid"); paid != value.end() && paid->is_number()) *paid_ += paid->get<double>();
+  }
+
   for (const OutcomeKeys& keys : declared_outcomes()) {
     if (keys.outcome != name || keys.cost.empty()) continue;
     const nlohmann::ordered_json value = outcome.value(end);
@@ -114,6 +123,7 @@ nlohmann::ordered_json PerformanceMeter::conclude(const WorkLedger& ledger, cons
                         {"longest_gap_ns", timing.at("longest_gap_ns")},
                         {"saturated", work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
+  if (paid_) performance["paid_per_unit"] = per_unit(*paid_, entry->count.completed);
   if (run.detail.asks_for("latency_histogram"))
     performance["latency_histogram"] = latency_histogram(account, end, after);
   if (const auto& energy = run.result.metrics.energy; !energy.empty())

@@ -21,7 +21,7 @@ class PerformanceMeter {
   PerformanceMeter(const PerformanceMeter&) = delete;
   PerformanceMeter& operator=(const PerformanceMeter&) = delete;
 
-  /// Does nothing unless the metric catalogue names a cost for the outcome.
+  /// Adds the cost that the metric catalogue names for the outcome, and its `paid` if any hosts have a price.
   void add_cost(std::string_view name, const Outcome& outcome, const RunEnd& end);
   /// Returns null if it is unclear which kind of work to measure. `work_timing` and `over_time` are those objects of
   /// the results.
@@ -32,6 +32,7 @@ class PerformanceMeter {
  private:
   std::optional<SendLog> sends_;
   std::optional<double> cost_;
+  std::optional<double> paid_;  ///< It has a value only if a group has `host_price`.
 };
 
 }  // namespace conclave
