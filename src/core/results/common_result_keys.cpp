@@ -23,6 +23,7 @@ std::vector<ResultKeys> performance_keys() {
        "bytes sent in the period of the work, including heartbeats, per completed unit. It is computed only if a sweep "
        "or `expect` names it, or if the scenario sets `measure`"},
       {"cost_per_unit", "cost of all model calls, per completed unit"},
+      {"paid_per_unit", "the `paid` of all outcomes together, per completed unit, if a group has `host_price`"},
       {"joules_per_unit", "energy of the hosts that have wattages, per completed unit"},
       {"offered completed", "units that were offered after the warm-up, and those of them that completed"},
       {"failed", "units that were offered after the warm-up, and were given up, rejected or lost"},

@@ -435,6 +435,10 @@ Params<AuctioneerOptions> call_and_award_params() {
       .derived()
       .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
       .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
+      .add("invite", &Self::invite,
+           "number of bidders that each call goes to, sampled from those without a contract of this auctioneer; all "
+           "bidders if not given. A task that none of them takes goes to another sample",
+           {.least = 1})
       .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
       .derived()
       .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})

@@ -80,6 +80,11 @@ const ParamTable& BidderOptions::params() {
           .add("way_cost", &BidderOptions::way_cost,
                "additional cost per unit of distance, if both bidder and task have a location")
           .only_if("members.x is given and caller is not given or members.y is given and caller is not given")
+          .add("time_cost", &BidderOptions::time_cost,
+               "price of its host; the share of a task's core time replaces the sampled cost. By default the group's "
+               "`host_price`, unless costs are stated")
+          .derived()
+          .only_if("caller is not given")
           .add("speed", &BidderOptions::speed,
                "the speed per computation that its promises assume; by default the speed that its host guarantees",
                {.least = ComputeSpeed{1}})

@@ -58,6 +58,7 @@ PathEstimate path_to_bidders(const AuctioneerOptions& options, const Deployment&
   if (path.senders.count > 1) path = path.all_at_once();  // Auctioneers do not wait for each other.
   path.receivers.count = 0;
   for (const AgentRange group : groups) path.receivers.count += group.count;
+  path.receivers.count = std::min(path.receivers.count, options.invite.value_or(path.receivers.count));
   return path;
 }
 
@@ -316,9 +317,15 @@ Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimat
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate path = deployment.estimate.between(everyone(deployment), deployment.group.agents);
   Duration queue{};  // not for `margin`, which counts against a task's `within`; the auctioneer's `grace` covers it
-  for (const Group& group : deployment.roster.groups())
-    if (version_options(deployment.estimate, group.name, "auctioneer"))
-      queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path));
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* auctioneer = version_options(deployment.estimate, group.name, "auctioneer");
+    if (!auctioneer) continue;
+
+    PathEstimate to_invited = path;
+    if (const auto invite = option_in<std::uint32_t>(auctioneer, "invite"))
+      to_invited.receivers.count = std::min(path.receivers.count, *invite);
+    queue = std::max(queue, offered_queue(deployment.estimate, group.agents, to_invited));
+  }
 
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);

@@ -120,11 +120,13 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
     out.emit(TaskResumed{.job = order.name.job, .task = order.name.task});
     return compute(item, out);
   }
+  const bool is_memory_bound = item.details().cores <= cores_ - running_ && !has_room(item.details());
   item.started = share(TaskStarted{.epoch = order.epoch,
                                    .job = order.name.job,
                                    .task = order.name.task,
                                    .manager = item.manager,
-                                   .task_name = order.task.name});
+                                   .task_name = order.task.name,
+                                   .is_memory_bound = is_memory_bound});
   out.put(Emit{item.started});
   if (item.details().calls) annotate(item, false, out);
   if (order.kind != OrderKind::by_role)

@@ -253,7 +253,7 @@ const bool registered =
                                            .family = "hierarchy",
                                            .summary = "a manager or worker of a hierarchy",
                                            .uses_host = true,
-                                           .traits = {.reads = "crypto",
+                                           .traits = {.reads = "crypto, host_price",
                                                       .idle_when_silent = true,
                                                       .instance = {.joins = "nothing"},
                                                       .known_peers = true,

@@ -17,7 +17,7 @@ from ._audit_listeners import listen
 from ._differences import note_difference
 from ._sqlite_commits import Commits, commits_of
 from ._sqlite_files import audit_opened_file, own_database
-from ._sqlite_locks import BUSY, pragma_in, query, would_wait
+from ._sqlite_locks import BUSY, after_other_processes, pragma_in, query, would_wait
 
 RETRY_SECONDS = (0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1)  # between attempts to get a lock; the last one repeats
 _TIME_FUNCTIONS = ("date", "time", "datetime", "julianday", "strftime") + ("unixepoch",) * (sqlite3.sqlite_version_info >= (3, 38))
@@ -50,6 +50,7 @@ def _when_unlocked(connection: Any, sql: str, call: Callable[..., Any], *argumen
     if (commits := connection._conclave_commits) and isinstance(sql, str):
         is_script = call.__name__ == "executescript"
         call, arguments = commits.execute, (connection, sql, functools.partial(call, *arguments), is_script)
+    call, arguments = after_other_processes, (connection, _connections, call, *arguments)
 
     waited, timeout, pragma = 0.0, connection._conclave_pragmas.get("busy_timeout", 0) / 1000, pragma_in(sql)
     for attempt in itertools.count():

@@ -12,6 +12,7 @@
 #include <sstream>
 #include <string>
 
+#include "core/child_lifetime.hpp"
 #include "simulator/engine/platform/platform.hpp"
 
 namespace conclave {
@@ -127,9 +128,10 @@ bool succeeds_silently(const std::function<void()>& attempt) try {
 std::vector<std::string> probe_in_child(const std::function<void()>& attempt) {
   int ends[2];
   if (pipe(ends) != 0) throw PlatformError("cannot make a pipe to try the platform file in a child process");
-  const pid_t child = fork();
+  const pid_t parent = getpid(), child = fork();
   if (child < 0) throw PlatformError("cannot start a child process to try the platform file in");
   if (child == 0) {
+    die_with_parent(parent);
     close(ends[0]);
     attempt_and_exit(attempt, ends[1]);
   }
@@ -141,10 +143,10 @@ std::vector<std::string> probe_in_child(const std::function<void()>& attempt) {
   std::vector<std::string> warnings = take_warnings(text);
   if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_SUCCESS) return warnings;
   if (WIFEXITED(status) && WEXITSTATUS(status) == kRefused) throw PlatformError(text);
-  const std::string reason = reason_in(text);
-  if (reason.starts_with("Segmentation fault"))
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGSEGV)
     throw PlatformError(
         "SimGrid crashes on it, as it does if a zone with Dijkstra's routing has a host without a route");
+  const std::string reason = reason_in(text);
   throw PlatformError(reason.empty() ? "SimGrid cannot load it" : fmt::format("SimGrid cannot load it: {}", reason));
 }
 

@@ -170,6 +170,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"quality_out_of_range", AdvisoryLevels::either,
      "Bidders have a quality outside the stated range of the criterion. It warns if that excludes the better ones.",
      "`group`, `bidders`"},
+    {"random_addresses", AdvisoryLevels::note,
+     "The system gives external programs random memory addresses, so the run may not be reproducible."},
     {"random_import", AdvisoryLevels::warning, "A module drew random numbers during its import."},
     {"refused_operation", AdvisoryLevels::either,
      "The simulation refused an operation of Python code. It warns if your own code needed something that is not "
