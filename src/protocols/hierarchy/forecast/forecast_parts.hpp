@@ -107,15 +107,13 @@ class HandlingCosts {
   /// The least time between two tasks that leave the root.
   Duration per_task() const { return per_task_; }
 
-  /// Returns for how long a core idles because of a task. The worker handles the end of each piece of the computation.
+  /// Returns for how long a core idles because of a task. The worker handles the end of the computation.
   /// That end can find it busy with an order, and all its cores share one queue of inputs.
   Duration pause(Duration task, std::uint32_t cores, bool gets_orders) const {
-    constexpr std::int64_t kTaskPiecesMost = 16;
     if (limits_.handling == Duration()) return limits_.sign;
     const Duration each = input(0), order = gets_orders ? each : Duration();
-    const Duration ends = each * std::min(kTaskPiecesMost, 1 + (task - Duration(1)) / std::chrono::seconds(1));
     const Duration collision = scaled_time(order, seconds(each) / seconds(std::max(task, each)));
-    return std::max(ends + collision, (ends + order) * cores - task) + limits_.sign;
+    return std::max(each + collision, (each + order) * cores - task) + limits_.sign;
   }
 
  private:

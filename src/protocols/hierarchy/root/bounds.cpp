@@ -14,8 +14,6 @@ namespace conclave {
 namespace {
 
 constexpr double kUnlimited = std::numeric_limits<double>::infinity();
-/// The most pieces in which a worker computes a task, each of at least 1 s.
-constexpr double kTaskPiecesMax = 16;
 
 Duration whole_nanoseconds(double time) {
   return Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
@@ -140,12 +138,12 @@ class UpperBound {
   /// Returns the time of all tasks in turn, each on the slowest qualified worker. This bound holds for any order,
   /// because some task always advances.
   double seconds_in_turn() const {
-    // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
+    // A task may be lent to another team. Its order and the end of its computation are inputs of the worker.
     const double trips = round_trip() + 2 * seconds(limits_.hop);
     double total = traffic();
     for (const JobTask& task : tasks_) {
       const double time = most_flops(task) * slowest_.at(task.kind);
-      total += time + trips + (std::min<double>(time, kTaskPiecesMax) + 1) * (seconds(limits_.message) + 1e-6);
+      total += time + trips + 2 * (seconds(limits_.message) + 1e-6);
     }
     return total;
   }

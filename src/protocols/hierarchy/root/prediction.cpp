@@ -206,7 +206,7 @@ class Forecast {
     holders_[task].insert(chosen.branch);
     const Duration pause = handling_.pause(chosen.takes, workforce_.cores(chosen.worker), !alone);
     workforce_.book(chosen.worker, std::min(Time(kPlanningHorizon), chosen.done + pause), chosen.slots, chosen.memory);
-    // The way up includes the handling of the last piece, but a root without workers has none.
+    // The way up includes the handling of the computation's end, but a root without workers has none.
     chosen.done += alone ? pause : pause - handling_.per_input();
     if (facts_.direct_data) made_on_[task] = hosts_.at(chosen.worker);
     busy_[chosen.worker] += chosen.takes;
