@@ -229,8 +229,14 @@ void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger&
   const std::vector<OrgNode>& nodes = sight.nodes();
   const TaskProgress& progress = sight.progress;
   const TaskFilter is_ahead = tasks_ahead_of(ledger);
-  const BegunJobs jobs =
-      sight.unassigned ? BegunJobs{{.expected = *sight.unassigned}, {&ledger}} : begun_jobs(least_precedence(ledger));
+  BegunJobs jobs;
+  if (sight.unassigned) {
+    jobs.queued.expected = *sight.unassigned;
+    jobs.ledgers.push_back(&ledger);
+  } else {
+    jobs = begun_jobs(least_precedence(ledger));
+  }
+
   TaskTotals ahead = jobs.queued.expected, own;
   for (const TaskLedger* other : jobs.ledgers) {
     const std::vector<bool> is_contingent = contingent_tasks(*other->offered(), other);
