@@ -26,6 +26,7 @@
 //   places.cpp              charters distribute the organisation down the tree
 //   failure_handling.cpp    heartbeats, failure detection, and the response to a lost subordinate
 //   lost_workers.cpp        the tasks that a lost or restarted worker was running, for `worker_loss_limit`
+//   pool_restarts.cpp       the start that a restarted worker needs under `elastic`
 //   probes.cpp              probes of a silent member before it is suspected
 //   retransmission.cpp      retransmission of lost messages
 //   trust.cpp               accusations, and testimony about a manager
@@ -45,7 +46,9 @@
 #include "core/timer_names.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
+#include "protocols/hierarchy/member/first_root.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
+#include "protocols/hierarchy/member/seller_places.hpp"
 #include "protocols/hierarchy/member/succession.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/elector.hpp"
@@ -57,8 +60,9 @@ namespace conclave {
 
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
-      profile_(own_profile(options, deployment)),
+      profile_(with_seller_places(own_profile(options, deployment), options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
+      bundled_handling_(bundled_handling(options, deployment)),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
       leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
@@ -90,7 +94,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
   if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
 
-  derive_cores(options, deployment, derivation);
+  if (!sells_work(deployment.estimate, deployment.group)) derive_cores(options, deployment, derivation);
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
@@ -126,6 +130,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   if (late && counts_lost_workers()) restarted_ = view.now;
   declare(out);
   if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
+  if (late) lose_readiness(view, out);
 
   if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
@@ -146,8 +151,10 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (counts_lost_workers()) {
     restart_without_own_tasks(view, out);
   } else {
+    if (options_.elastic) tasks_.abandon_own_tasks();
     tasks_.restart(view, out);
   }
+  lose_readiness(view, out);
   if (elector_) elector_->restart_election(view, out);
 }
 
@@ -194,6 +201,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   const bool known = dispatch_to(
       *message.body,
       [&](const HierarchyDelegate&) {
+        if (unready_since_) return report_lost_readiness(view, out);
         tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
       },
       [&](const HierarchyResult&) {
@@ -216,7 +224,8 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
 
-  if (const auto* notice = message.body->as<HierarchyRestart>()) return on_restart(view, from, *notice, out);
+  if (const auto* notice = message.body->as<HierarchyRestart>())
+    return options_.elastic ? on_pool_restart(view, from, *notice, out) : on_restart(view, from, *notice, out);
   if (const auto* profile = message.body->as<HierarchyProfile>(); profile && profile->restarted && rooted())
     on_restarted_member(view, from, *profile->restarted, out);
   if (elector_) elector_->on_message(view, message, out);
@@ -244,7 +253,7 @@ const bool registered =
                                            .family = "hierarchy",
                                            .summary = "a manager or worker of a hierarchy",
                                            .uses_host = true,
-                                           .traits = {.reads = "crypto",
+                                           .traits = {.reads = "crypto, host_price",
                                                       .idle_when_silent = true,
                                                       .instance = {.joins = "nothing"},
                                                       .known_peers = true,
@@ -260,6 +269,9 @@ const bool registered =
                                         {MemberTimer::kBackoff, "backoff"},
                                         {MemberTimer::kElection + std::uint32_t{Succession::kAnswer}, "answer_within"},
                                         {MemberTimer::kElection + std::uint32_t{Succession::kRetry}, "election_retry"},
+                                        {MemberTimer::kBundleGap, "bundle_gap"},
+                                        {MemberTimer::kCollection, "profile_collection"},
+                                        {MemberTimer::kProfileTurn, "profile_turn"},
                                         {MemberTimer::kRemoval, "removal"},
                                         {MemberTimer::kRootSearch, "root_search"},
                                         {MemberTimer::kStartUp, "elastic.start_up"},

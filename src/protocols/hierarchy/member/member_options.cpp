@@ -41,7 +41,7 @@ void add_plan(Params<MemberOptions>& table) {
            "ranks of their tasks. By default `arrival`, or `rank` if the scheduler gives priorities")
       .add("job_limit", &O::job_limit,
            "most jobs that may be open at the root, waiting or running; it refuses further ones. Unlimited by default",
-           {.least = 1, .most = 999})
+           {.least = 1})
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores,
@@ -172,7 +172,8 @@ void add_care(Params<MemberOptions>& table) {
            "share of the makespan that a redesign for a new job must be expected to gain beyond its cost")
       .add("calm", &O::calm, "minimum time between two voluntary reorganisations")
       .add("overload", &O::overload,
-           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never")
+           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never, which is "
+           "the default if `structure` or `span` is given")
       .only_if("heartbeat is not 0s")
       .add("enforce_deadlines", &O::enforce_deadlines,
            "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
@@ -301,20 +302,8 @@ void imply_defaults(MemberOptions& options, const std::function<bool(std::string
     if (!is_stated("speculate")) options.speculate = false;
   }
   if (options.chart && !is_stated("structure")) options.structure = StructureKind::given;
-}
-
-AgentId first_root(const MemberOptions& options, const Deployment& deployment) {
-  const AgentRange group = deployment.group.agents;
-  if (options.structure == StructureKind::given) return group.first;
-  // A stated `machine` is the same for all. `options` cannot tell, because the engine fills in each agent's host.
-  const Value* stated = deployment.estimate.options(deployment.group.name, deployment.group.protocol);
-  if (stated && stated->find("machine") && stated->find("machine")->is_map()) return group.first;
-
-  const auto power = [&](AgentId elector) {
-    const AgentsEstimate host = deployment.estimate.of({elector, 1});
-    return static_cast<double>(host.speed.flops) * (options.all_cores ? host.host_cores : 1);
-  };
-  return std::ranges::min(electors_of(options, group), {}, power);
+  const bool keeps_shape = is_stated("structure") || is_stated("span") || has_fixed_shape(options);
+  if (keeps_shape && !is_stated("overload")) options.overload = {};
 }
 
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {

@@ -11,13 +11,14 @@
 #include "core/variants.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/root/role_rules.hpp"
+#include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
+/// A worker cuts a task into time slices by its machine's speed. A task that is sold is sold whole, so a member inside
 /// the `auctioned` layer works with no known speed.
 Profile labour_profile(Profile profile, const Deployment& deployment) {
   if (sells_work(deployment.estimate, deployment.group)) profile.machine.speed = 0;
@@ -58,6 +59,7 @@ TeamRules team_rules(const MemberOptions& options, const Profile& profile, Sched
   return {.window = options.window,
           .latency = options.latency,
           .bandwidth = bandwidth_of(options),
+          .bundled_handling = bundled_handling(options, deployment),
           .recalls = options.task_timeout.count() == 0,
           .direct_data = options.data == DataPath::direct,
           .scheduler = scheduler.chooses() ? &scheduler : nullptr,
@@ -119,6 +121,15 @@ void TaskFlow::on_pool_timer(const View& view, TimerKey key, Outbox& out) {
   assign_tasks(view, out);
 }
 
+void TaskFlow::note_pool_restart(const View& view, AgentId worker, Time restarted, Outbox& out) {
+  if (!team_.batch_dispatcher()->note_restart({view.now, place_.epoch(), out}, worker, restarted)) return;
+
+  // The incidents of the supervision count from 1, and this one ends at once.
+  constexpr std::uint64_t kRestartIncident = UINT64_MAX;
+  suspend(view, worker, kRestartIncident);
+  resume(view, kRestartIncident, out);
+}
+
 void TaskFlow::on_work(const View& view, const WorkFinished& work, Outbox& out) {
   switch (work.key.name) {
     case kOrderSent: return team_.tasks().on_transfer_end(view, work, place_.epoch(), out);
@@ -163,7 +174,8 @@ void TaskFlow::on_order(const View& view, AgentId from, const OrderPtr& order, O
 
 void TaskFlow::execute(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report_result(view, done, out);
-  if (is_root() && has_kind(refused_kinds_, order->task.kind)) return team_.tasks().enqueue(order);
+  if (is_root() && (options_.elastic || has_kind(refused_kinds_, order->task.kind)))
+    return team_.tasks().enqueue(order);
   if (!team_.rules().manager_fits(view.self, *order)) {
     if (is_root()) return team_.tasks().enqueue(order);
     return return_untried(view, {order}, out);

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
 
 namespace conclave {
@@ -13,8 +14,6 @@ namespace conclave {
 namespace {
 
 constexpr double kUnlimited = std::numeric_limits<double>::infinity();
-/// The most pieces in which a worker computes a task, each of at least 1 s.
-constexpr double kTaskPiecesMax = 16;
 
 Duration whole_nanoseconds(double time) {
   return Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
@@ -31,12 +30,6 @@ double heaviest_chain(const std::vector<JobTask>& tasks, std::vector<double> wei
   }
   return heaviest;
 }
-
-/// Operations per second at one kind of task.
-struct ComputePower {
-  double total = 0;
-  double fastest_core = 0;
-};
 
 ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSection>& roles, std::uint32_t kind,
                           const PredictionFacts& facts) {
@@ -77,22 +70,35 @@ std::pair<double, double> least_by_table(const JobTask& task, const Profiles& pr
   return least;
 }
 
+/// The total power of the members that have at least these cores and this memory.
+double power_for_needs(std::uint32_t cores, std::uint64_t memory, const Profiles& profiles, KnownPowers& known,
+                       const PredictionFacts& facts) {
+  const auto memory_of = [](const Profile& profile) { return profile.machine.memory.value_or(UINT64_MAX); };
+  if (known.memories.empty())
+    for (const auto& [agent, profile] : profiles) known.memories.insert(memory_of(profile));
+  const auto enough = known.memories.lower_bound(memory);
+  if (enough == known.memories.end()) return 0;
+
+  const auto [power, is_new] = known.by_needs.try_emplace({cores, *enough});
+  if (!is_new) return power->second;
+  Profiles able = profiles;
+  std::erase_if(able,
+                [&](const auto& each) { return each.second.machine.cores < cores || memory_of(each.second) < memory; });
+  return power->second = power_of_all(able, {}, kNoSkill, facts).total;
+}
+
 /// The longest time that the members with enough cores and memory need for all tasks with the same such needs.
 double least_by_needs(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                      const Profiles& profiles, const PredictionFacts& facts) {
+                      const Profiles& profiles, KnownPowers& known, const PredictionFacts& facts) {
   std::map<std::pair<std::uint32_t, std::uint64_t>, double> work;  // by cores and memory
   for (std::uint32_t task = 0; task < tasks.size(); task++)
     if (const TaskDetails& needs = details_of(tasks[task]); needs.constrained() && needs.times.empty() && counted(task))
       work[{needs.cores, needs.memory}] += static_cast<double>(tasks[task].actual_flops);
 
   double least = 0;
-  for (const auto& [needs, flops] : work) {
-    Profiles able = profiles;
-    std::erase_if(able, [cores = needs.first, memory = needs.second](const auto& each) {
-      return each.second.machine.cores < cores || each.second.machine.memory.value_or(UINT64_MAX) < memory;
-    });
-    if (!able.empty()) least = std::max(least, flops / power_of_all(able, {}, kNoSkill, facts).total);
-  }
+  for (const auto& [needs, flops] : work)
+    if (const double power = power_for_needs(needs.first, needs.second, profiles, known, facts); power > 0)
+      least = std::max(least, flops / power);
   return least;
 }
 
@@ -107,6 +113,7 @@ class UpperBound {
       : tasks_(tasks), nodes_(nodes), limits_(facts.limits), facts_(facts), pooled_(!planned && !limits_.any_worker) {
     std::vector<std::uint32_t> depth(nodes.size());
     for (std::size_t i = 1; i < nodes.size(); i++) levels_ = std::max(levels_, depth[i] = depth[nodes[i].parent] + 1);
+    gaps_s_ = seconds(longest_hold(nodes, limits_));
     for (const OrgNode& node : nodes) {
       held_ |= node.skills;
       leading_ = std::max(leading_, lead_delay(nodes[node.parent].ability, limits_.lead_needs, facts.message));
@@ -131,12 +138,12 @@ class UpperBound {
   /// Returns the time of all tasks in turn, each on the slowest qualified worker. This bound holds for any order,
   /// because some task always advances.
   double seconds_in_turn() const {
-    // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
-    const double trips = seconds(limits_.hop) * (2 * levels_ + 2 + (facts_.direct_data ? 3 : 0));
+    // A task may be lent to another team. Its order and the end of its computation are inputs of the worker.
+    const double trips = round_trip() + 2 * seconds(limits_.hop);
     double total = traffic();
     for (const JobTask& task : tasks_) {
       const double time = most_flops(task) * slowest_.at(task.kind);
-      total += time + trips + (std::min<double>(time, kTaskPiecesMax) + 1) * (seconds(limits_.message) + 1e-6);
+      total += time + trips + 2 * (seconds(limits_.message) + 1e-6);
     }
     return total;
   }
@@ -161,7 +168,12 @@ class UpperBound {
   }
 
   /// With direct data, a task also waits for a request to the root, the root's to the holder, and the input.
-  double round_trip() const { return seconds(limits_.hop) * (2 * levels_ + (facts_.direct_data ? 3 : 0)); }
+  /// Managers can hold that request like a result.
+  double round_trip() const {
+    const double to_root = seconds(limits_.hop) * 2 * levels_ + gaps_s_;
+    const double relaying = gaps_s_ > 0 ? gaps_s_ + seconds(limits_.hop) * (levels_ - 1) : 0;
+    return facts_.direct_data ? to_root + 3 * seconds(limits_.hop) + relaying : to_root;
+  }
   bool has_role(std::uint32_t kind) const { return kind < 32 && (held_ >> kind & 1); }
   bool may_do(const OrgNode& node, std::uint32_t kind) const {
     const bool works = node.skills != 0 && (nodes_.size() == 1 || &node != &nodes_[0]);
@@ -234,6 +246,7 @@ class UpperBound {
   const PredictionFacts& facts_;
   const bool pooled_;
   std::uint32_t levels_ = 0;
+  double gaps_s_ = 0;                     ///< The longest time for which managers hold a result.
   Duration leading_{};                    ///< The time that the weakest leader adds to each message.
   std::uint32_t held_ = 0;                ///< The kinds of tasks whose role has a holder, as bits.
   std::map<std::uint32_t, double> work_;  ///< The work of each kind of task.
@@ -244,9 +257,11 @@ class UpperBound {
 }  // namespace
 
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
+                        const Profiles& profiles, KnownPowers& known, const std::vector<RoleSection>& roles,
+                        const PredictionFacts& facts,
                         const std::function<double(const std::vector<double>&)>& critical_path) {
-  std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
+  std::map<std::uint32_t, ComputePower>& powers = known.by_kind;
+  if (!powers.contains(kNoSkill)) powers[kNoSkill] = power_of_all(profiles, roles, kNoSkill, facts);
   std::map<std::uint32_t, double> work;  // for each kind; kNoSkill has the total
   std::vector<double> times(tasks.size());
   for (std::uint32_t task = 0; task < tasks.size(); task++) {
@@ -266,7 +281,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
 
-  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, facts));
+  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, known, facts));
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
 }

@@ -82,7 +82,7 @@ void TeamTasks::call_off_copies(const View& view, TaskName name, Epoch epoch, Ou
 }
 
 TaskAssignment TeamTasks::take(const View& view, AgentId agent, TaskName name, Subordinates::Ending ending) {
-  CONCLAVE_ASSERT(given_ > repeated_);
+  CONCLAVE_ASSERT(given_ > 0);
   TaskAssignment ended = subordinates_.unassign(agent, name, ending);
   given_--;
 
@@ -143,6 +143,7 @@ void TeamTasks::forget(const View& view, std::uint64_t job) {
   queue_.remove_job(job);
 
   for (const auto& [agent, subordinate] : subordinates_.all()) {
+    if (!subordinates_.has_assignment_of(job)) return;
     const TaskAssignments& given = subordinate.record.given.tasks();
     for (auto next = given.lower_bound({job, 0}); next != given.end() && next->first.job == job;)
       take(view, agent, (next++)->first, Subordinates::Ending::dropped);

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "protocols/hierarchy/messages.hpp"
@@ -36,6 +37,11 @@ class WorkerEstimates {
   const ExpectedRoles* expected_roles() const { return expected_roles_.get(); }
   /// Returns the subordinate in whose branch the worker is. Requires a worker of the workforce.
   AgentId branch_of(AgentId worker) const { return agent(workforce_.kind(worker).branch); }
+
+  /// Returns the highest speed that the worker can be assumed to have until its next result, or 0 for another agent.
+  std::uint64_t top_speed(AgentId worker) const {
+    return workforce_.has(worker) ? std::max(workforce_.kind(worker).speed, speeds_.declared_speed(worker)) : 0;
+  }
 
   /// Describes the task for a search of the workforce. The result borrows from the order.
   Workforce::Work work_of(const HierarchyDelegate& order) const {
@@ -71,6 +77,8 @@ class WorkerEstimates {
   /// cancel_provisional().
   void book_provisionally(const Workforce::Choice& choice);
   void cancel_provisional(Time now, const std::vector<Workforce::Choice>& bookings);
+  /// Returns the workers that would end the job's tasks first if all were ready now. It leaves no booking behind.
+  std::set<AgentId> soonest_workers(Time now, const HierarchyJob& job);
   /// Returns true if the chosen worker should be free by now but is not. Its estimate has then changed, and the caller
   /// must choose again.
   bool postpone_if_late(Time now, const Workforce::Choice& choice) {

@@ -75,11 +75,14 @@ class QueuedTransport {
   QueueEntry store(LinkParcel&& parcel);
   /// Handles an event at an agent for which QueueEntry::is_of_queues() holds.
   void handle(const QueueEntry& entry);
-  /// Takes a part that has come without a parcel. `feed` is the time from its first bit to its last, if it can trickle.
-  void receive_part(Time now, Agent& to, const Carried& part, std::optional<Duration> feed);
+  /// Takes a part that has come without a parcel. `feed` is the time from the first bit of a last packet to its last.
+  void receive_part(Time now, Agent& to, const Carried& part, Duration feed);
   /// Takes a packet whose last bit arrives now. Returns when it is through, or kNever if this object will deliver it.
   /// Requires Agent::receives_bodies.
   Time pass_beside_bodies(Time now, Agent& to, const Carried& message, std::uint64_t bytes, Time first_bit);
+
+  /// Begins to load the state of one direction of an agent's link: at level 0 the object, and at level 1 its lists.
+  void prefetch(int level, AgentId id, AccessDirection direction) const;
 
   /// A crash at `at`, which may lie ahead, loses the messages that the agent has sent so far and that have not left.
   void lose_unsent(Time now, Agent& from, Time at, const FaultSources& crash);
@@ -96,6 +99,8 @@ class QueuedTransport {
     Time left;       ///< When its last bit left the last link before the receiver's, on the sender's clock.
     std::optional<DropReason> lost{};
     LinkParcel::Stage stage = LinkParcel::Stage::travelling;
+    Duration delay{};  ///< This field and the next are as in LinkParcel.
+    const LinkRuling* ruling = nullptr;
   };
 
   AgentQueues& queues_of(const Agent& agent) {
@@ -145,10 +150,12 @@ class QueuedTransport {
   // queued_receiving.cpp
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
+  LinkRuling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
   void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
-  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving) const;
+  std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
+                                            Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
-  void on_part(Agent& to, PartArrival arrival);
+  void on_part(Agent& to, PartArrival& arrival);
   void judge_head(const Agent& to, const PartArrival& head, IncomingBody& incoming) const;
   std::optional<DropReason> judge_last_packet(const Agent& to, const PartArrival& last, const IncomingBody& incoming);
   void hold_back(const Agent& to, const PartArrival& arrival, Duration delay, LinkParcel::Stage stage);
@@ -168,6 +175,9 @@ class QueuedTransport {
   Time pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit);
   void serve_downlink(Agent& to);
   void on_receiving(Agent& to);
+  Time end_of_link_outage(const Agent& to, Time after) const;
+  void drop_cut_bodies(Agent& to);
+  void drop_waiting(Agent& to, const IncomingPacket& packet, DropReason reason);
   void drop_incoming(Agent& to);
 
   Simulation& simulation_;
