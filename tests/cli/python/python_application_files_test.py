@@ -107,10 +107,12 @@ class PrivateFiles(FilesTest):
             time.sleep(1)
             with open(outside / "old.log") as log:
                 print(log.name, log.read().strip(), sorted(os.listdir(outside)), [each.name for each in outside.glob("*/*/*")])
-            """, options=f"arguments: ['{self.folder / 'outside'}']", count=2)
+            """, run="project/shop/main.py", options=f"arguments: ['{self.folder / 'outside'}']", count=2)
+        self.write("project/shop/main.py", (self.folder / "main.py").read_text())
         before = self.contents("outside")
-        lines = self.output("--twice")
+        lines = self.output("--twice", "--out=out")
         self.assertEqual(before, self.contents("outside"))
+        self.assertTrue((self.folder / f"out/outputs/node-0/root{self.folder}/outside/uploads/today/file").exists())
 
         real = subprocess.check_output([sys.executable, self.folder / "main.py", self.folder / "outside"], text=True).splitlines()
         self.assertEqual({"node[0]": real, "node[1]": real}, lines)

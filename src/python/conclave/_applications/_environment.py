@@ -1,7 +1,6 @@
 """The environment of an application. It gets nothing from the user's shell unless its option `environment` names it.
 
-A `NAME` alone is passed on only if the shell has set it. Shared packages and compiled code see the same variables, but those
-imported before the run get the real home, cache and temporary folders.
+A `NAME` alone is passed on only if the shell has set it. Shared packages and compiled code see the same variables.
 """
 
 import contextlib
@@ -12,8 +11,6 @@ from .._interpreter import _reads
 from .._native import native
 
 FIXED = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "TZ": "UTC"}
-# Packages that are imported before the run have no private folders yet, and keep their caches in these.
-_FOLDERS = ("HOME", "TMPDIR", "XDG_CACHE_HOME")
 
 _shell = dict(os.environ)
 _set_by_imports: dict[str, str] = {}  # a package is imported only once, and can rely on what it has set
@@ -50,9 +47,8 @@ def for_compiled_code(variables: dict[str, str]) -> int:
 def for_imports(entries: Iterable[str]) -> Iterator[None]:
     """Replaces the real environment, while shared packages are imported for an application."""
     outer = dict(os.environ)
-    folders = {name: outer[name] for name in _FOLDERS if name in outer}
     stated = stated_variables(each for each in entries if "{" not in each and not each.startswith("="))
-    inner = FIXED | _set_by_imports | folders | stated
+    inner = FIXED | _set_by_imports | stated
     _replace_environment(inner)
     was_hidden, _reads.hides_shell = _reads.hides_shell, True
     try:

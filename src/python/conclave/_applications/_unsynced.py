@@ -41,6 +41,7 @@ class _File:
     sync_number: int = -1
     writes: list[_Write] = dataclasses.field(default_factory=list)
     bytes_to_sync: int = 0
+    size: int = 0  # as of the latest lookup
     is_database: bool = False  # then it is synced as it stands, unless it has a snapshot
     snapshot: DatabaseSnapshot | None = None
 
@@ -117,7 +118,7 @@ class UnsyncedWrites:
     def begin_write(self, path: str, offset: int | None, data: bytes | None) -> Callable[[int], None]:
         """None stands for the end of the file, and for unknown bytes. Call the result with the number of bytes written."""
         file = self._plain_file_at(path)
-        start = posix.lstat(path).st_size if file and offset is None else offset or 0
+        start = file.size if file and offset is None else offset or 0
 
         def finish(size: int) -> None:
             if file and size:
@@ -127,7 +128,7 @@ class UnsyncedWrites:
         return finish
 
     def before_truncation(self, path: str, length: int) -> None:
-        if self.can_be_lost and (file := self._plain_file_at(path)) and 0 <= length != posix.lstat(path).st_size:
+        if self.can_be_lost and (file := self._plain_file_at(path)) and 0 <= length != file.size:
             file.writes.append(_Write(next(self._numbers), length, None))
 
     def before_renaming(self, path: str) -> None:
@@ -255,6 +256,7 @@ class UnsyncedWrites:
             is_database = path in self._databases or bool(file and file.is_database and copy)
             file = self._files[status.st_ino] = _File(copy or b"", is_database=is_database)
 
+        file.size = status.st_size
         if file.snapshot and file.snapshot.has_seen_checkpoint(path):
             file.snapshot = None
         return file
@@ -288,7 +290,7 @@ class UnsyncedWrites:
         """Reading a whole log at each of its syncs would take quadratic time, so that is avoided where possible."""
         if file.is_database or not self.can_be_lost:
             return b""
-        return None if _sees_all_writes() and file.expected_size() == posix.lstat(path).st_size else read_file(path)
+        return None if _sees_all_writes() and file.expected_size() == file.size else read_file(path)
 
     def _has_unseen_write(self, path: str, file: _File) -> bool:
         is_untouched = path not in self._mirror.changed and posix.lstat(path).st_mtime == START_OF_RUN
