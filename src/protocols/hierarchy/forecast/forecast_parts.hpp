@@ -81,10 +81,12 @@ class HandlingCosts {
       if (subordinates[i] > 0) bundlers[manager]++;
     }
 
+    // Each order occupies the root's link, unless the root plans with free messages.
+    constexpr std::uint64_t kOrderBytes = 200;
+    if (facts.message > Duration()) per_task_ = transfer_time(kOrderBytes, facts.bandwidth);
+
     // A manager handles the results of its own workers singly, and verifies all results of its branch. A weak leader
     // loses time on each of them, and below the root on each order too.
-    constexpr std::uint64_t kOrderBytes = 200;
-    per_task_ = transfer_time(kOrderBytes, facts.bandwidth);
     for (std::size_t i = 0; i < nodes.size(); i++) {
       if (subordinates[i] == 0 || power[i] == 0) continue;
       const Duration leading = lead_delay(nodes[i].ability, limits_.lead_needs, limits_.lead_cost) * (i == 0 ? 1 : 2);
