@@ -175,7 +175,7 @@ class Commands(RaftSweeps):
         self.design("set: { platform: { regions: { file: first.csv, hosts: 3 } } }\ninputs: [notes.txt]\n"
                     "parameters: [grid: { platform.regions.file: [first.csv, second.csv] }]")
         self.run_sweep()
-        beside = [f"results/sweep.sqlite{end}" for end in ("-wal", "-shm", "-journal")] + ["results/.sweep.sqlite.lock"]
+        beside = [f"results/sweep.sqlite{end}" for end in ("-wal", "-shm", "-journal")]
         for command in (["report"], ["sweep", "export"]):
             for source, files in (("sweep.yaml", [*tables, *beside]), ("results/sweep.sqlite", ["second.csv", *beside])):
                 for file in files:

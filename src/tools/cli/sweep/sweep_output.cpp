@@ -19,13 +19,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// The database whose log or lock `file` would be by its name, whether or not `file` exists; otherwise empty.
+/// The database whose log `file` would be by its name, whether or not `file` exists; otherwise empty.
 fs::path owning_database(const fs::path& file) {
   const std::string name = file.filename().string();
   std::string owner;
   for (const std::string_view suffix : {"-wal", "-shm", "-journal"})
     if (name.ends_with(suffix)) owner = name.substr(0, name.size() - suffix.size());
-  if (name.starts_with('.') && file.extension() == ".lock") owner = file.stem().string().substr(1);
 
   const fs::path database = file.parent_path() / owner;
   return !owner.empty() && file_kind(database) == FileKind::database ? database : fs::path();
