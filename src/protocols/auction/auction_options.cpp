@@ -17,7 +17,7 @@ namespace conclave {
 namespace {
 /// Bidding in rounds ends here unless the scenario says otherwise.
 constexpr Duration kWindowMost = std::chrono::hours(1);
-/// Bidding in rounds for a lot takes at most this part of the time until a task is due.
+/// Bidding in rounds takes at most this part of the time until a task is due.
 constexpr double kBiddingsUntilDue = 4;
 /// An auction that may last longer is a mistake, and the end of time is near.
 constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
@@ -107,8 +107,30 @@ void set_derived_bound(const CriterionOptions& options, Millionths most, Criteri
   if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
 }
 
+/// Returns the scale that `scales` gives a measure.
+std::optional<Factor> scale_of(const ScaleOptions& scales, Measure measure) {
+  if (measure == Measure::cost) return scales.cost;
+  if (measure == Measure::quality) return scales.quality;
+  // An operation is a millionth of an Mf.
+  if (measure == Measure::performance && scales.performance) return Factor{scales.performance->flops};
+  return std::nullopt;
+}
+
+/// True if a criterion that states no `most` needs none.
+bool is_unbounded(const AuctioneerOptions& options, const CriterionOptions& criterion) {
+  const auto rule = make_by_name<ScoringCatalog>(options.scoring.published());
+  if (rule->needs_scales() || scale_of(options.scales, criterion.of)) return false;
+  if (!rule->quasi_linear()) return true;
+
+  // A score in money needs a finite price and time, and a bidder that chooses its quality needs a range.
+  const bool is_chosen =
+      criterion.curve == Curve::root && criterion.worth > Factor() && options.make_mechanism()->needs_quasi_linear();
+  return criterion.of == Measure::performance || (criterion.of == Measure::quality && !is_chosen);
+}
+
 /// Returns the `most` of a criterion that states none. A scale that ends below the criterion's own values is not used.
 Millionths derived_bound(const AuctioneerOptions& options, const CriterionOptions& criterion) {
+  if (is_unbounded(options, criterion)) return kUnbounded;
   if (criterion.of == Measure::completion) return millionths(Factor{Factor::kMost});
 
   const Factor ideal = criterion.ideal.value_or(criterion.least);
@@ -118,10 +140,7 @@ Millionths derived_bound(const AuctioneerOptions& options, const CriterionOption
                                               : std::max(options.highest_reserve(), criterion.most));
   }
 
-  Factor scale = criterion.most;
-  if (criterion.of == Measure::quality) scale = options.scales.quality.value_or(scale);
-  if (criterion.of == Measure::performance && options.scales.performance)
-    scale = Factor{options.scales.performance->flops};  // An operation is a millionth of an Mf.
+  const Factor scale = scale_of(options.scales, criterion.of).value_or(criterion.most);
   return scale > criterion.least ? millionths(std::max(scale, ideal))
                                  : std::max(2 * millionths(criterion.least), millionths(ideal));
 }
@@ -267,9 +286,9 @@ const ParamTable& CriterionOptions::params() {
                "whether lower or higher values are better. By default lower for cost and completion")
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
           .add("most", &CriterionOptions::most,
-               "upper bound; a stated one for cost is raised to the highest reserve. By default that of `scales`, "
-               "`limit` for experience, and the longest `within` of the auction's tasks for completion. A completion "
-               "that is listed with its `unit` has 1 while the bids fit into that")
+               "upper bound, which makes the score linear; a stated one for cost is raised to the highest reserve. By "
+               "default that of `scales`, and `limit` for experience. Completion has none under `weighted_sum`, and "
+               "otherwise the longest `within` of the auction's tasks, whose default follows the slowest bidder")
           .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
           .only_if("scoring is spotis")
           .add("weight", &CriterionOptions::weight,
@@ -338,12 +357,12 @@ const ParamTable& ScaleOptions::params() {
   static const auto table =
       Params<ScaleOptions>()
           .add("cost", &ScaleOptions::cost,
-               "by default the highest `reserve` if a task states one, and otherwise the highest cost of a bidder. A "
+               "if derived, the highest `reserve` if a task states one, and otherwise the highest cost of a bidder. A "
                "higher price is still considered, and its part of the score is negative",
                {.least = Factor{1}})
-          .add("quality", &ScaleOptions::quality, "by default 1, or the highest quality of a bidder if that is more",
+          .add("quality", &ScaleOptions::quality, "if derived, 1, or the highest quality of a bidder if that is more",
                {.least = Factor{1}})
-          .add("performance", &ScaleOptions::performance, "by default the speed of the fastest bidder",
+          .add("performance", &ScaleOptions::performance, "if derived, the speed of the fastest bidder",
                {.least = ComputeSpeed{1}});
   return table;
 }
@@ -380,14 +399,17 @@ constexpr const char* kShortestWindowHelp =
     "`thinking`";
 constexpr const char* kDataWithinHelp =
     "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
-    "the data of all contracts at once, plus the time to compute a result again, up to 1min, and at least twice the "
+    "the data of all contracts that the workload can have open, plus the time to compute a result again, up to 1min, "
+    "and at least twice the "
     "time for a whole lot. Each further call for a task multiplies it by 4, up to 1min. In `auctioned`, an estimate "
     "for the data of each task is added";
 constexpr const char* kRiskAversionHelp =
-    "score that is subtracted for a certain total loss. For scores in money, by default a thousandth of `scales.cost`";
+    "score that is subtracted for a certain total loss. For scores in money, by default 0.000001, which only "
+    "breaks ties";
 constexpr const char* kEpsilonHelp =
     "for bertsekas: the minimum price decrement. By default a thousandth of the highest `reserve`, or a hundredth of "
-    "`scales.cost` if that is less and no task has `due`";
+    "the highest cost of a bidder if that is less and no task has `due`. So it depends on other tasks, and on bidders "
+    "that never win";
 constexpr const char* kRecordsHelp =
     "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
     "`per_bidder` by default";
@@ -406,10 +428,17 @@ Params<AuctioneerOptions> call_and_award_params() {
       .only_if("the mechanism chooses by score", chooses_by_score)
       .add("criteria", &Self::criteria,
            "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
-      .add("scales", &Self::scales, "the `most` of the criteria that state none, also of those of a task")
+      .add(
+          "scales", &Self::scales,
+          "the `most` of the criteria that state none, also of those of a task. `weighted_sum` and `quasi_linear` need "
+          "none. For other rules they are derived, and then depend on other tasks and on bidders that never win")
       .derived()
       .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
       .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
+      .add("invite", &Self::invite,
+           "number of bidders that each call goes to, sampled from those without a contract of this auctioneer; all "
+           "bidders if not given. A task that none of them takes goes to another sample",
+           {.least = 1})
       .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
       .derived()
       .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})
@@ -658,9 +687,9 @@ Duration AuctioneerOptions::bidding_most() const {
   const std::uint64_t decrements = (reserves + reserves / 100) / epsilon.millionths;  // with 1% for lost bids
   const double rounds = static_cast<double>(decrements) + PriceRounds::kQuietRounds + 1;
   double most = static_cast<double>(kWindowMost / round);
-  // The prices of a lot can fall for so long that no time would be left for the work, or for another call.
+  // Prices can fall for so long that no time would be left for the work, or for another call.
   for (const TaskOptions& task : tasks)
-    if (lot > 1 && task.due)
+    if (task.due)
       most = std::min(most, std::max(static_cast<double>((*task.due - task.earliest) / round) / kBiddingsUntilDue,
                                      PriceRounds::kQuietRounds + 2.0));
   return round * static_cast<std::int64_t>(std::clamp(rounds, 1.0, std::max(1.0, most)));
@@ -695,7 +724,7 @@ AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vecto
   const std::vector<CriterionOptions>& scored = own ? *own : criteria;
   for (std::size_t i = 0; i < scored.size(); i++) {
     const CriterionOptions& each = scored[i];
-    if (!each.scaled_to_tasks || each.of != Measure::completion) continue;
+    if (!each.scaled_to_tasks || each.of != Measure::completion || !has_scale(general.criteria[i])) continue;
     Millionths most = std::max(millionths(each.least) + 1, millionths(each.ideal.value_or(each.least)));
     for (const AuctionTask& task : sold) most = std::max<Millionths>(most, nanoseconds(task.within) / 1000);
     set_derived_bound(each, most, general.criteria[i]);

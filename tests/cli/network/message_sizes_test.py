@@ -18,6 +18,7 @@ Link = tuple[int, str, float]  # Its place on a route, its name, and its nanosec
 PACKET_BYTES = 1500
 HEADER_BYTES = 88
 PLATFORMS = ["star", "uneven", "hosts", "regions"]
+BYSTANDER = {"group": "bystander", "hosts": ["host-0"], "stack": ["traffic"]}
 
 
 class Copy(NamedTuple):
@@ -209,6 +210,29 @@ class Cuts(MessageSizes):
                         for executor, threads in (("exact", 1), ("windowed", 1), ("windowed", 2))]
                 self.assertEqual(1, len({run["fingerprint"] for run in runs}))
 
+    def test_a_body_that_queues_at_a_link_loses_its_turn_in_an_outage(self) -> None:
+        """Both messages of agent 2 have reached the slow link by 170 ms. The first would be through after 800 ms."""
+        loads = {2: ({"to": "a0", "burst": 2}, {"requests": 1, "payload": "1MB", "start": "0s"}),
+                 4: ({"to": "a0"}, {"requests": 1, "payload": "2MB", "start": "300ms"})}
+        scenario = {**Network("star", 5, random.Random(1)).scenario(loads),
+                    "outages": [{"link": "host-0.link", "at": "200ms", "until": "300ms"}]}
+        scenario["agents"][0]["access_link"] = {"download": "10Mbps"}
+
+        for neighbours in [], [{**BYSTANDER, "access_link": {"download": "10Mbps"}}]:
+            with self.subTest(neighbours=neighbours):
+                second, other = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+                self.assertEqual((2, 1), (second.sender, second.number))
+                self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
+                self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
+
+    def test_a_body_from_beyond_the_range_takes_no_share(self) -> None:
+        for neighbours in [], [BYSTANDER]:
+            scenario = {**self.uploads("30ms"), "network": {"range": {"within": 100}}}
+            for agent, group in enumerate(scenario["agents"]):
+                group["places"] = {"at": [[500 if agent in (2, 4) else 0, 0]]}
+            copies = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+            self.assertEqual([(6, 80 * (100_000 + HEADER_BYTES))], [(copy.sender, copy.took_ns) for copy in copies])
+
     def test_a_body_has_its_share_until_it_is_cut(self) -> None:
         partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": "20ms", "until": "100s"}
         [copy] = self.deliveries({**self.uploads("8ms"), "faults": [partition]})
@@ -218,6 +242,34 @@ class Cuts(MessageSizes):
         partition = {"link": "partition", "between": [["a2", "a4"], "a0"], "from": f"{80 * (10**7 + HEADER_BYTES)}ns"}
         scenario = self.uploads("900ms")
         self.assertEqual(self.deliveries(scenario), self.deliveries({**scenario, "faults": [{**partition, "until": "100s"}]}))
+
+
+class Bystanders(MessageSizes):
+    """An idle agent on the receiver's host makes the link of that host a shared one."""
+
+    def with_and_without_bystander(self, scenario: Json) -> list[list[Copy]]:
+        return [self.deliveries({**scenario, "agents": scenario["agents"] + more}) for more in ([], [BYSTANDER])]
+
+    def test_link_faults_act_before_the_link_of_the_receiving_host(self) -> None:
+        faults = [{"link": "loss", "probability": "50%"}, {"link": "slow", "by": "500ms", "probability": "50%"}]
+        for fault, payload in itertools.product(faults, ("1kB", "100kB")):
+            with self.subTest(fault=fault, payload=payload):
+                loads = {agent: ({"to": "a0"}, {"requests": 1, "payload": payload}) for agent in range(1, 12)}
+                scenario = {**Network("star", 12, random.Random(1)).scenario(loads), "faults": [fault]}
+                alone, beside = self.with_and_without_bystander(scenario)
+                self.assertLess(sum(copy.took_ns < 400_000_000 for copy in alone), 11)
+                self.assertEqual(len(alone), len(beside))
+                for own, shared in zip(alone, beside):
+                    self.assertAlmostEqual(own.took_ns, shared.took_ns, delta=0 if payload == "1kB" else 2 * 80 * PACKET_BYTES)
+
+    def test_a_lost_copy_of_a_batch_takes_no_time_of_the_card(self) -> None:
+        source = {"group": "source", "count": 2, "stack": ["traffic"], "traffic": {"to": "sink", "pattern": "all"},
+                  "workload": {"requests": 1, "payload": "100B"}}
+        sink = {"group": "sink", "count": 64, "hosts": ["host-2"], "stack": ["traffic"]}
+        scenario = {"platform": {"star": {"hosts": 3, "latency": "500us", "bandwidth": "100Mbps"}}, "agents": [source, sink],
+                    "faults": [{"link": "loss", "probability": "100%", "senders": "source[0]"}]}
+        copies = self.deliveries(scenario)
+        self.assertEqual([80 * copies[0].size * (rank + 1) for rank in range(64)], [copy.took_ns for copy in copies])
 
 
 class Order(MessageSizes):

@@ -49,7 +49,7 @@ struct RootOffice::SharedState {
 
 RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
                        std::optional<JobOrder> order)
-    : shared_(std::make_unique<SharedState>(SharedState{std::move(rules), JobTable(kJobsMax, facts.direct_data)})),
+    : shared_(std::make_unique<SharedState>(SharedState{std::move(rules), JobTable(facts.direct_data)})),
       rules_(shared_->rules),
       jobs_(shared_->jobs),
       profiles_(shared_->profiles),
@@ -80,8 +80,10 @@ Duration RootOffice::price_of(std::size_t members) const {
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
+  powers_ = {};
   abilities_.correct_claim(agent, profile);
   profiles_[agent] = std::move(profile);
+  fleet_.reset();
 }
 
 void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
@@ -103,9 +105,19 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
     return details.origin == TaskOrigin::written && details.creator == kNoTask && details.previous == kNoTask;
   };
   if (!has_whole_script(*job) || !std::ranges::all_of(job->tasks, is_written)) return false;
-  if (!well_formed(job->tasks) || closed(job->job) || !jobs_.has_room()) return false;
+  if (!well_formed(job->tasks) || closed(job->job)) return false;
   rules_.jobs_overlap |= jobs_.size() > jobs_.open().count(job->job);
   return jobs_.offer(owner, job);
+}
+
+std::vector<HierarchyJobPtr> RootOffice::open_offers() const {
+  std::map<std::uint64_t, HierarchyJobPtr> by_arrival;
+  for (const auto& [id, offer] : jobs_.open()) by_arrival[offer.arrival] = offer.job;
+
+  std::vector<HierarchyJobPtr> jobs;
+  jobs.reserve(by_arrival.size());
+  for (const auto& [arrival, job] : by_arrival) jobs.push_back(job);
+  return jobs;
 }
 
 void RootOffice::note_closed(const ReportPtr& report) {
@@ -144,9 +156,10 @@ void RootOffice::doubt_jobs(Duration patience) {
 }
 
 void RootOffice::ask_owners(const View& view, Epoch epoch, Outbox& out) {
-  if (!jobs_.has_waiting()) return;
+  // No job of an owner begins before it has answered, so its latest job is among those that wait.
   std::map<AgentId, std::uint64_t> latest;
-  for (const auto& [id, offer] : jobs_.open()) latest[offer.owner] = id;
+  if (!owner_check_->doubts_jobs()) return;
+  for (const Offer* offer : jobs_.waiting()) latest[offer->owner] = offer->job->job;
   for (const auto& [owner, id] : latest) owner_check_->ask(view, epoch, owner, id, out);
 }
 
@@ -225,6 +238,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   rate(nodes);
   done_.clear(), timetable_->drop_schedules();
   done_since_ = view.now;
+  fleet_.reset();
   for (OrgNode& node : nodes) {
     incumbency_.skills[node.holder] = assigned_roles(node);
     const auto known = held.find(node.position);
@@ -311,9 +325,18 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 }
 
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
-                                                           Probability margin) const {
+                                                           Probability margin) {
   if (rules_.switch_roles) return std::nullopt;
   if (rules_.roles.size() < 2 || jobs_.size() < 2 || !jobs_.has_waiting()) return std::nullopt;
+
+  // A comparison visits all workers and tasks, so a large organisation waits until the mix of work can have changed.
+  constexpr double kReviewedShare = 1.0 / 16;
+  for (const Offer* offer : jobs_.waiting())
+    for (const JobTask& task : offer->job->tasks) unreviewed_flops_ += static_cast<double>(task.flops);
+  if (forecaster_->is_large(nodes.size()) && unreviewed_flops_ < kReviewedShare * forecaster_->open_flops())
+    return std::nullopt;
+  unreviewed_flops_ = 0;
+
   const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
     rate(design);
@@ -362,6 +385,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
     profile.machine.speed = node.speed;
     profile.machine.memory = node.memory;
     declared_.try_emplace(node.holder, profile);
+    powers_ = {};
     profiles_[node.holder] = std::move(profile);
   }
 }
@@ -380,12 +404,10 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
   std::map<std::uint64_t, const Offer*> waiting;  // by arrival
   for (const Offer* offer : jobs_.waiting())
     if (owner_check_->passed(view.roster, offer->owner)) waiting[offer->arrival] = offer;
-  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
-  if (!waiting.empty()) rate(now = nodes);
   for (const auto& [arrival, offer] : waiting) {
     const bool full = job_limit_ && jobs_.begun() >= *job_limit_;
     full ? end_without_result(epoch, offer->owner, offer->job->job, true, out)
-         : begin_job(view, epoch, *offer, now, team, out);
+         : begin_job(view, epoch, *offer, nodes, team, out);
   }
   for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, *jobs_.ledger(id), team, out);
 }
@@ -393,14 +415,10 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
 void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
                            Team& team, Outbox& out) {
   const std::uint64_t id = offer.job->job;
-  const TaskProgress progress = progress_of(team, view.now);
-  forecaster_->note_progress(progress);
-  JobSchedule plan = open_ledger(view, offer, nodes, progress);
+  PerformancePredicted predicted = schedule(view, epoch, offer, nodes, team);
   TaskLedger& ledger = *jobs_.ledger(id);
   if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
-  std::map<AgentId, Duration> start_up;
-  if (const BatchDispatcher* batch = team.batch_dispatcher()) start_up = batch->start_up_waits(view.now);
-  out.emit(schedule(epoch, ledger, nodes, progress, std::move(start_up), std::move(plan)));
+  out.emit(std::move(predicted));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
   for (const auto& [task, result] : jobs_.take_early_results(id)) {
@@ -470,7 +488,7 @@ void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger
     if (team.estimates().has_worker_for(anybody)) order = share(std::move(anybody));
   }
   const auto root_can = [&] {
-    return team.rules().manager_fits(view.self, *order) &&
+    return !team.rules().elastic && team.rules().manager_fits(view.self, *order) &&
            (team.subordinates().empty() || !has_kind(kinds_refused_by_root(profiles_.at(view.self), rules_), kind));
   };
   if (details.constrained() && !team.estimates().has_worker_for(*order) && !root_can())
@@ -520,7 +538,7 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
                              Outbox& out) {
   for (const TaskLedger::Settled& each : settled) {
     timetable_->note_settled({ledger.job().job, each.task});
-    forecaster_->note_settled(ledger.job().job);
+    forecaster_->note_settled(ledger, each);
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,
@@ -576,8 +594,9 @@ void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
 }
 
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
-  if (const auto known = profiles_.find(result.worker); known != profiles_.end())
-    abilities_.note_result(result, task, rules_.roles, known->second, out);
+  const auto known = profiles_.find(result.worker);
+  if (known != profiles_.end() && abilities_.note_result(result, task, rules_.roles, known->second, out))
+    fleet_.reset();
 }
 
 void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out) {
@@ -601,7 +620,8 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
   // The durations of calls depend on the organisation, so they give no bound for other ones.
   if (!report.calls && !is_abandoned(report))
     out.emit(MakespanBounded{
-        .job = job, .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_, chain)});
+        .job = job,
+        .lower = least_makespan(ledger.job().tasks, completed, declared_, powers_, rules_.roles, facts_, chain)});
   finished_.push_back(share(std::move(report)));
   out.send(ledger.owner(), finished_.back());
 }
@@ -623,6 +643,22 @@ bool RootOffice::can_refill(AgentId root, const std::vector<OrgNode>& nodes) con
   };
   const auto now = shortfall(nodes);
   return now != decltype(now)() && shortfall(choose_plan(root, {}).nodes) < now;
+}
+
+bool RootOffice::is_staffed(const std::vector<OrgNode>& nodes) const {
+  const std::uint32_t needed = jobs_.needed_kinds(rules_.roles.size());
+  for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++) {
+    if (!has_kind(needed, kind)) continue;
+    const auto can_take = [kind](const OrgNode& node) { return has_kind(node.skills, kind); };
+    std::uint32_t missing = rules_.roles[kind].fewest;
+    for (auto node = nodes.begin(); node != nodes.end() && missing > 0; ++node)
+      missing -= assigned_roles(*node) >> kind & 1;
+    if (missing > 0 || std::ranges::none_of(nodes, can_take)) return false;
+  }
+
+  return std::ranges::all_of(jobs_.demands().constraints(), [&](const auto& each) {
+    return unmet_needs({each.second.example}, nodes, profiles_, rules_).empty();
+  });
 }
 
 std::uint32_t RootOffice::full_roles(const std::vector<OrgNode>& nodes) const {

@@ -48,10 +48,14 @@ class BatchDispatcher {
   void forget_pool();
   /// Takes a timer of the pool. The caller must dispatch afterwards.
   void on_pool_timer(const WorkerPool::Step& step, TimerKey key);
+  /// Stops a subordinate that has restarted at this time. Returns false if that restart was known. Requires `elastic`.
+  bool note_restart(const WorkerPool::Step& step, AgentId worker, Time restarted);
   /// The manager's host has restarted, so the timers of the pool are set again.
   void restart(const WorkerPool::Step& step) const;
-  /// Returns the time until each worker can be ready. It is empty without `elastic`.
-  std::map<AgentId, Duration> start_up_waits(Time now) const;
+  /// Returns the time until each worker among the nodes can be ready. It is empty without `elastic`.
+  std::map<AgentId, Duration> start_up_waits(Time now, const std::vector<OrgNode>& nodes) const;
+  /// Returns the first `count` workers with a free core that are ready, and as many that are on.
+  std::set<AgentId> first_workers_on(std::size_t count) const;
 
  private:
   /// The reservation of the first task that waits.
@@ -67,6 +71,7 @@ class BatchDispatcher {
   bool falls_to_manager(AgentId manager, const HierarchyDelegate& order) const;
   Workforce::Choice first_fit(const View& view, const HierarchyDelegate& order,
                               const std::optional<Reserved>& reserved) const;
+  bool may_backfill(const View& view, HierarchyDelegate order, std::uint64_t flops, const Reserved& reserved) const;
   Workforce::Choice choose_now(const View& view, const HierarchyDelegate& order,
                                const std::optional<Reserved>& reserved) const;
   std::optional<Reserved> reserve(Time now, const HierarchyDelegate& order);

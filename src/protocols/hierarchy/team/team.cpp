@@ -17,8 +17,8 @@ Team::Parts::Parts(const TeamRules& team_rules, OrderSender sender)
 }
 
 Team::Team(const TeamRules& rules, std::uint32_t transfer)
-    : parts_(
-          std::make_unique<Parts>(rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer}))) {}
+    : parts_(std::make_unique<Parts>(
+          rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer, rules.bundled_handling}))) {}
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
   rebalancer().note_reorganisation();
@@ -39,6 +39,13 @@ void Team::restart(const View& view, Outbox& out) {
 
 void Team::disband() {
   parts_ = std::make_unique<Parts>(rules(), tasks().sender().emptied());
+}
+
+std::set<AgentId> Team::likely_workers(Time now, const HierarchyJob& job) {
+  std::set<AgentId> workers = parts_->estimates.soonest_workers(now, job);
+  if (const BatchDispatcher* batch = batch_dispatcher())
+    workers.merge(batch->first_workers_on(job.tasks.size() + job.later.size()));
+  return workers;
 }
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {

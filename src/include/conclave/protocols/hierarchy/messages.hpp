@@ -132,8 +132,8 @@ struct OrgNode {
   std::uint64_t link = 0;              ///< bits a second of its link; 0 if unknown
   std::vector<std::uint32_t> paces{};  ///< at each kind of task, in thousandths of who is able; all able if empty
   // Not among the fields. The root takes both from the profile, and managers get `cores` from HierarchyCores.
-  std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
-  std::uint32_t machine = 0;  ///< see Machine::number
+  std::uint32_t cores = 1;                ///< tasks that it runs at once, each at `speed`
+  std::uint32_t machine = 0;              ///< see Machine::number
   std::optional<std::uint64_t> memory{};  ///< of a worker that has a limit, in bytes
   /// Of a worker that may switch roles: those that the root has assigned. `skills` then has all that it may take.
   std::optional<std::uint32_t> assigned{};
@@ -160,6 +160,7 @@ struct HierarchyCharter : RecordOf<HierarchyCharter> {
   std::vector<OrgNode> nodes;
   std::vector<AgentId> peers;  ///< leaders of other teams, with whom work may be exchanged; ascending
   bool teams = false;          ///< there are such leaders: all work is shared out among them at once
+  std::optional<Duration> gap{};  ///< The least time between two bundles, if the receiver is a manager that sends any.
   Meaning meaning() const {
     if (!manager || manager->position != 0) return {};
     return {MessageRole::new_view, "charter", epoch.term, epoch.revision};
@@ -169,6 +170,7 @@ struct HierarchyCharter : RecordOf<HierarchyCharter> {
     field("manager", self.manager);
     field("nodes", self.nodes);
     field("peers", self.peers);
+    optional_part(field, "gap", self.gap);
     field("teams", self.teams);
   }
 };
@@ -263,6 +265,7 @@ struct HierarchyLoss : RecordOf<HierarchyLoss> {
 };
 
 /// Root to manager, with `worker_loss_limit`: your subordinate has registered again after it lost its state.
+/// Under `elastic`, a worker says this of itself to the root, which returns it as a confirmation.
 struct HierarchyRestart : RecordOf<HierarchyRestart> {
   static constexpr std::string_view kName = "hierarchy_restart";
   AgentId worker = kNobody;
