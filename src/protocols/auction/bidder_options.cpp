@@ -54,7 +54,10 @@ const ParamTable& BidderMember::params() {
 const ParamTable& BidderOptions::params() {
   static const auto table =
       Params<BidderOptions>()
-          .add("capacity", &BidderOptions::capacity, "auctions and contracts that it serves at once", {.least = 1})
+          .add("capacity", &BidderOptions::capacity,
+               "auctions and contracts that it serves at once; by default its `cores`, or 1 with `caller`",
+               {.least = 1})
+          .derived()
           .add("cost_least", &BidderOptions::cost_least,
                "minimum of its cost, which is sampled uniformly for each task")
           .only_if("costs is not given and caller is not given")
@@ -77,6 +80,11 @@ const ParamTable& BidderOptions::params() {
           .add("way_cost", &BidderOptions::way_cost,
                "additional cost per unit of distance, if both bidder and task have a location")
           .only_if("members.x is given and caller is not given or members.y is given and caller is not given")
+          .add("time_cost", &BidderOptions::time_cost,
+               "price of its host; the share of a task's core time replaces the sampled cost. By default the group's "
+               "`host_price`, unless costs are stated")
+          .derived()
+          .only_if("caller is not given")
           .add("speed", &BidderOptions::speed,
                "the speed per computation that its promises assume; by default the speed that its host guarantees",
                {.least = ComputeSpeed{1}})

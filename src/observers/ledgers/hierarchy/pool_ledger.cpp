@@ -28,7 +28,7 @@ PoolLedger::PoolLedger(const RunFacts& facts) : roster_(facts.roster) {
 }
 
 bool PoolLedger::reads_record(const RecordType& kind) {
-  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskStarted, TaskFinished, TaskStopped>(kind);
+  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskFinished, TaskStopped>(kind);
 }
 
 void PoolLedger::observe(const Event& event) {
@@ -44,8 +44,6 @@ void PoolLedger::observe(const Event& event) {
     begin_term(pool, ready->epoch.term, event.time);
   } else if (const auto* job = record.as<JobStarted>()) {
     job_beginnings_.try_emplace(job->job, event.time);
-  } else if (const auto* task = record.as<TaskStarted>()) {
-    if (task->manager == kNobody) workers_[event.agent].last_ready = event.time;
   } else if (record.as<TaskFinished>() || record.as<TaskStopped>()) {
     pool.last_activity = event.time;
   }
@@ -97,12 +95,18 @@ std::vector<TimeWindow> PoolLedger::periods_on(AgentId worker) const {
 
 Duration PoolLedger::paid_time(Time end, bool has_open_jobs) const {
   Duration total{};
-  for (const auto& [first, pool] : pools_) {
-    const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
-    for (const AgentId member : pool.members)
-      for (const TimeWindow& period : periods_on(member))
-        total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
-  }
+  for (const auto& [first, pool] : pools_) total += paid_time(roster_.group_of(first), end, has_open_jobs);
+  return total;
+}
+
+Duration PoolLedger::paid_time(const Group& group, Time end, bool has_open_jobs) const {
+  const Pool& pool = pools_.at(group.agents.first);
+  const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
+
+  Duration total{};
+  for (const AgentId member : pool.members)
+    for (const TimeWindow& period : periods_on(member))
+      total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
   return total;
 }
 

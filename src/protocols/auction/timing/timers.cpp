@@ -11,6 +11,7 @@
 #include "core/roster.hpp"
 #include "core/text/wording.hpp"
 #include "core/variants.hpp"
+#include "protocols/auction/bidding/default_capacity.hpp"
 #include "protocols/auction/timing/task_limits.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
@@ -57,6 +58,7 @@ PathEstimate path_to_bidders(const AuctioneerOptions& options, const Deployment&
   if (path.senders.count > 1) path = path.all_at_once();  // Auctioneers do not wait for each other.
   path.receivers.count = 0;
   for (const AgentRange group : groups) path.receivers.count += group.count;
+  path.receivers.count = std::min(path.receivers.count, options.invite.value_or(path.receivers.count));
   return path;
 }
 
@@ -180,7 +182,32 @@ Duration longest_work_with_result(const AuctioneerOptions& options, const TaskLi
   return longest;
 }
 
-/// A transfer may share its link with those of all other contracts. Its bidder also sends a cut result again, for
+/// The time for the data of all contracts whose transfers can overlap. Those are the tasks that are offered while one
+/// task waits for its call, is computed and is transferred, unless the bidders can hold fewer.
+Duration overlapping_transfers_time(const AuctioneerOptions& options, const Deployment& deployment,
+                                    const PathEstimate& path, const TaskLimits& limits, std::uint64_t bytes) {
+  const auto time_for = [&](std::uint64_t contracts) {
+    return std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
+  };
+  const OfferedLoad* load = offered_load(deployment.estimate, deployment.group.agents);
+  if (!load || sells_work(deployment.estimate, deployment.group)) return time_for(limits.capacity());
+
+  Duration lifetime{};
+  for (const TaskOptions& task : options.tasks)
+    lifetime = std::max(lifetime, task.earliest + limits.within(task, task.operations.flops));
+
+  // Longer transfers let more tasks arrive, so the number grows until it is consistent with its own time.
+  std::uint64_t contracts = 1;
+  while (time_for(contracts) < kPlainDataWithin) {
+    const std::uint64_t requests = load->most_for_one_agent(lifetime + 2 * time_for(contracts));
+    const std::uint64_t open = std::min(std::min(requests, limits.capacity()) * options.lot, limits.capacity());
+    if (open <= contracts) break;
+    contracts = open;
+  }
+  return time_for(contracts);
+}
+
+/// A transfer may share its link with those of other contracts. Its bidder also sends a cut result again, for
 /// which the timeout leaves some time. A result is worth waiting for as long as it would take to compute it again.
 void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                       Derivation& derivation) {
@@ -192,9 +219,7 @@ void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, 
   // The estimate does not know the rate of a connection that loses segments.
   if (!derivation.given("data_within") && path.segment_loss.lasting == 0) {
     const TaskLimits limits(options, deployment);
-    const std::uint64_t contracts = limits.capacity();
-    const Duration shared =
-        std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
+    const Duration shared = overlapping_transfers_time(options, deployment, path, limits, bytes);
     const Duration recomputation = std::min(longest_work_with_result(options, limits), kPlainDataWithin);
     const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions + recomputation;
     options.data_within = std::min(rounded_up(wanted), kPlainDataWithin);
@@ -218,8 +243,8 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
   for (const std::string& group : options.bidders.names) {
     const Value* bidder = version_options(deployment.estimate, group, "bidder");
-    if (!bidder || !bidder->find("members")->items.empty() || std::stoull(bidder->find("capacity")->text) >= open)
-      return;
+    if (!bidder || !bidder->find("members")->items.empty()) return;
+    if (highest_capacity(bidder, deployment.estimate.of(deployment.roster.find(group)->agents)) >= open) return;
   }
 
   derivation.warn("bid_window", fmt::format("is {} and a request comes every {}, so a bidder needs `capacity: {}` to "
@@ -292,9 +317,15 @@ Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimat
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate path = deployment.estimate.between(everyone(deployment), deployment.group.agents);
   Duration queue{};  // not for `margin`, which counts against a task's `within`; the auctioneer's `grace` covers it
-  for (const Group& group : deployment.roster.groups())
-    if (version_options(deployment.estimate, group.name, "auctioneer"))
-      queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path));
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* auctioneer = version_options(deployment.estimate, group.name, "auctioneer");
+    if (!auctioneer) continue;
+
+    PathEstimate to_invited = path;
+    if (const auto invite = option_in<std::uint32_t>(auctioneer, "invite"))
+      to_invited.receivers.count = std::min(path.receivers.count, *invite);
+    queue = std::max(queue, offered_queue(deployment.estimate, group.agents, to_invited));
+  }
 
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);

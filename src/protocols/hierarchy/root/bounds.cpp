@@ -14,8 +14,6 @@ namespace conclave {
 namespace {
 
 constexpr double kUnlimited = std::numeric_limits<double>::infinity();
-/// The most pieces in which a worker computes a task, each of at least 1 s.
-constexpr double kTaskPiecesMax = 16;
 
 Duration whole_nanoseconds(double time) {
   return Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
@@ -32,12 +30,6 @@ double heaviest_chain(const std::vector<JobTask>& tasks, std::vector<double> wei
   }
   return heaviest;
 }
-
-/// Operations per second at one kind of task.
-struct ComputePower {
-  double total = 0;
-  double fastest_core = 0;
-};
 
 ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSection>& roles, std::uint32_t kind,
                           const PredictionFacts& facts) {
@@ -78,22 +70,35 @@ std::pair<double, double> least_by_table(const JobTask& task, const Profiles& pr
   return least;
 }
 
+/// The total power of the members that have at least these cores and this memory.
+double power_for_needs(std::uint32_t cores, std::uint64_t memory, const Profiles& profiles, KnownPowers& known,
+                       const PredictionFacts& facts) {
+  const auto memory_of = [](const Profile& profile) { return profile.machine.memory.value_or(UINT64_MAX); };
+  if (known.memories.empty())
+    for (const auto& [agent, profile] : profiles) known.memories.insert(memory_of(profile));
+  const auto enough = known.memories.lower_bound(memory);
+  if (enough == known.memories.end()) return 0;
+
+  const auto [power, is_new] = known.by_needs.try_emplace({cores, *enough});
+  if (!is_new) return power->second;
+  Profiles able = profiles;
+  std::erase_if(able,
+                [&](const auto& each) { return each.second.machine.cores < cores || memory_of(each.second) < memory; });
+  return power->second = power_of_all(able, {}, kNoSkill, facts).total;
+}
+
 /// The longest time that the members with enough cores and memory need for all tasks with the same such needs.
 double least_by_needs(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                      const Profiles& profiles, const PredictionFacts& facts) {
+                      const Profiles& profiles, KnownPowers& known, const PredictionFacts& facts) {
   std::map<std::pair<std::uint32_t, std::uint64_t>, double> work;  // by cores and memory
   for (std::uint32_t task = 0; task < tasks.size(); task++)
     if (const TaskDetails& needs = details_of(tasks[task]); needs.constrained() && needs.times.empty() && counted(task))
       work[{needs.cores, needs.memory}] += static_cast<double>(tasks[task].actual_flops);
 
   double least = 0;
-  for (const auto& [needs, flops] : work) {
-    Profiles able = profiles;
-    std::erase_if(able, [cores = needs.first, memory = needs.second](const auto& each) {
-      return each.second.machine.cores < cores || each.second.machine.memory.value_or(UINT64_MAX) < memory;
-    });
-    if (!able.empty()) least = std::max(least, flops / power_of_all(able, {}, kNoSkill, facts).total);
-  }
+  for (const auto& [needs, flops] : work)
+    if (const double power = power_for_needs(needs.first, needs.second, profiles, known, facts); power > 0)
+      least = std::max(least, flops / power);
   return least;
 }
 
@@ -133,12 +138,12 @@ class UpperBound {
   /// Returns the time of all tasks in turn, each on the slowest qualified worker. This bound holds for any order,
   /// because some task always advances.
   double seconds_in_turn() const {
-    // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
+    // A task may be lent to another team. Its order and the end of its computation are inputs of the worker.
     const double trips = round_trip() + 2 * seconds(limits_.hop);
     double total = traffic();
     for (const JobTask& task : tasks_) {
       const double time = most_flops(task) * slowest_.at(task.kind);
-      total += time + trips + (std::min<double>(time, kTaskPiecesMax) + 1) * (seconds(limits_.message) + 1e-6);
+      total += time + trips + 2 * (seconds(limits_.message) + 1e-6);
     }
     return total;
   }
@@ -252,9 +257,11 @@ class UpperBound {
 }  // namespace
 
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
+                        const Profiles& profiles, KnownPowers& known, const std::vector<RoleSection>& roles,
+                        const PredictionFacts& facts,
                         const std::function<double(const std::vector<double>&)>& critical_path) {
-  std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
+  std::map<std::uint32_t, ComputePower>& powers = known.by_kind;
+  if (!powers.contains(kNoSkill)) powers[kNoSkill] = power_of_all(profiles, roles, kNoSkill, facts);
   std::map<std::uint32_t, double> work;  // for each kind; kNoSkill has the total
   std::vector<double> times(tasks.size());
   for (std::uint32_t task = 0; task < tasks.size(); task++) {
@@ -274,7 +281,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
 
-  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, facts));
+  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, known, facts));
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
 }

@@ -26,6 +26,8 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/forecast/fleet.hpp"
+#include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
 #include "protocols/hierarchy/root/detail/member_network.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
@@ -40,9 +42,6 @@
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
-
-/// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
-inline constexpr std::size_t kJobsMax = 1000;
 
 class Forecaster;
 class OwnerCheck;
@@ -111,6 +110,8 @@ class RootOffice {
                       Outbox& out);
   bool has_jobs() const { return !jobs_.empty(); }
   std::size_t open_jobs() const { return jobs_.size(); }
+  /// The open jobs, in the order of their arrival.
+  std::vector<HierarchyJobPtr> open_offers() const;
   /// Between jobs it plans for the latest one.
   bool can_plan() const { return jobs_.has_had_offer(); }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
@@ -121,6 +122,7 @@ class RootOffice {
   std::vector<OrgNode> preview(AgentId root) const { return choose_plan(root, {}).nodes; }
   /// A given chart no longer makes this member a manager, because it was demoted or dismissed.
   void bar_from_managing(AgentId member) { rules_.barred.insert(member); }
+  bool is_barred(AgentId member) const { return rules_.barred.contains(member); }
   /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
   /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
   void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
@@ -131,6 +133,8 @@ class RootOffice {
   std::uint32_t full_roles(const std::vector<OrgNode>& nodes) const;
   /// True if a new design would fill a role that the open jobs need and that is vacant in these nodes.
   bool can_refill(AgentId root, const std::vector<OrgNode>& nodes) const;
+  /// True if these appointed nodes have all holders and workers that the open jobs need. It stops at the first ones.
+  bool is_staffed(const std::vector<OrgNode>& nodes) const;
   /// Whether an agent may report to that manager: sites far apart have managers of their own.
   bool near(AgentId agent, AgentId manager) const;
   struct Change {
@@ -140,7 +144,7 @@ class RootOffice {
   /// What a new design would gain and cost, if the gain is above the price by that share of the makespan.
   std::optional<Change> better_design(const View& view, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// The same for a job that joins open ones, if new roles would at least halve the time of the busiest role.
-  std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
+  std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin);
   /// The same for the open jobs after a disturbance, if the gain also exceeds the time of their longest task.
   std::optional<Change> better_division(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// Most that may report to one: as designed, by itself or by the root before it.
@@ -198,10 +202,11 @@ class RootOffice {
   JobPlan choose_plan(AgentId root, Epoch epoch, PlanUse use = PlanUse::trial) const;
 
   // root_office_scheduling.cpp
+  const Fleet& rated_fleet(const std::vector<OrgNode>& nodes);
+  PerformancePredicted schedule(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
+                                Team& team);
   JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
-                          const TaskProgress& progress);
-  PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                const TaskProgress& progress, std::map<AgentId, Duration> start_up, JobSchedule plan);
+                          const std::map<AgentId, Duration>& backlog);
 
   // root_office_data.cpp
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
@@ -218,8 +223,7 @@ class RootOffice {
                Outbox& out) const;
   OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
   std::string skill_in_order(const JobTask& task) const;
-  void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                   Outbox& out);
+  void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled, Outbox& out);
 
   /// The parts borrow these four, which therefore keep their addresses when the office moves.
   struct SharedState;
@@ -235,6 +239,10 @@ class RootOffice {
   std::unique_ptr<Timetable> timetable_;  ///< of the begun jobs
   std::unique_ptr<OwnerCheck> owner_check_;
   std::unique_ptr<Forecaster> forecaster_;
+  /// The organisation, with what has been seen of its holders. It is empty after a change of either.
+  std::optional<Fleet> fleet_;
+  /// The work of the jobs that have arrived since better_roles() last compared two designs.
+  double unreviewed_flops_ = 0;
   RoleCoverage coverage_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
@@ -243,6 +251,7 @@ class RootOffice {
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
   Profiles declared_;            ///< of all that have ever registered, as they claimed
+  KnownPowers powers_;           ///< of `declared_`
   std::vector<ReportPtr> finished_;
   bool planned_ = false;  ///< a plan has been made and not enacted
   void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);

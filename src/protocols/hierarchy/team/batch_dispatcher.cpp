@@ -7,13 +7,6 @@
 
 namespace conclave {
 
-namespace {
-
-/// A pass examines at most this many tasks behind the first one that waits.
-constexpr std::size_t kBackfillDepthMax = 100;
-
-}  // namespace
-
 BatchDispatcher::BatchDispatcher(const TeamRules& rules, const WorkerEstimates& estimates, Subordinates& subordinates,
                                  TeamTasks& tasks, const WorkerChoice& choice)
     : rules_(rules), estimates_(estimates), subordinates_(subordinates), tasks_(tasks), choice_(choice) {
@@ -39,7 +32,8 @@ void BatchDispatcher::file_worker(AgentId worker) {
   batch_index_.file(worker, {.has_room = subordinate.history.joined && subordinate.free_cores() > 0,
                              .is_on = pool_ && pool_->is_on(worker),
                              .accepts_tasks = subordinate.accepts_tasks()});
-  resource_index_.file(worker, subordinate.accepts_tasks() ? subordinate.free_resources() : WorkerResources());
+  resource_index_.file(worker, subordinate.accepts_tasks() ? subordinate.free_resources() : WorkerResources(),
+                       estimates_.top_speed(worker));
 }
 
 /// Returns true if the worker may have the task once it is free.
@@ -59,6 +53,7 @@ bool BatchDispatcher::stands_for_class(const HierarchyDelegate& order) const {
 
 /// Returns true if no worker will ever get the task from the queue, and the manager can do it.
 bool BatchDispatcher::falls_to_manager(AgentId manager, const HierarchyDelegate& order) const {
+  if (pool_) return false;
   if (order.kind == OrderKind::by_manager) return true;
   return details_of(order.task).constrained() && !estimates_.has_worker_for(order) &&
          rules_.manager_fits(manager, order);
@@ -71,11 +66,20 @@ Workforce::Choice BatchDispatcher::first_fit(const View& view, const HierarchyDe
   const Workforce& workforce = estimates_.workforce();
   const WorkerResources needs = resources_for(order);
   Workforce::Choice best{.done = kFarFuture};
+
+  // Inputs can only delay a task, and the search passes over the workers that could not win even without them.
+  const OrderSender& sender = tasks_.sender();
+  const Time earliest = view.now + sender.routes().least_delay(sender.traffic_of(order, 0));
+  const TaskDetails& details = details_of(order.task);
+  const auto can_win = [&](std::uint64_t speed) {
+    return !details.follows_speed() || earliest + work_time(order.task.flops, speed) / details.cores < best.done;
+  };
+
   ResourceIndex::WorkersWithRoom workers(resource_index_, needs);
-  for (AgentId worker = workers.next(); worker != kNobody; worker = workers.next()) {
+  for (AgentId worker = workers.next(can_win); worker != kNobody; worker = workers.next(can_win)) {
     if (!is_eligible(subordinates_.at(worker), order)) continue;
 
-    const Time arrival = tasks_.sender().arrival_time(view.now, order, worker);
+    const Time arrival = sender.arrival_time(view.now, order, worker);
     Workforce::Choice choice = workforce.of(worker, estimates_.work_of(order), arrival);
     choice.done = arrival + choice.takes;
     if (reserved && reserved->worker == worker && !reserved->slot.admits(needs, choice.done)) continue;
@@ -83,6 +87,18 @@ Workforce::Choice BatchDispatcher::first_fit(const View& view, const HierarchyDe
     if (choice.done < best.done) best = choice;
   }
   return best;
+}
+
+/// Returns false if no task of the order's class can start beside the reservation, unless it has less than this work.
+bool BatchDispatcher::may_backfill(const View& view, HierarchyDelegate order, std::uint64_t flops,
+                                   const Reserved& reserved) const {
+  if (!details_of(order.task).follows_speed()) return true;
+
+  order.task.flops = flops;
+  order.task.bytes = 0;
+  order.task.after.clear();
+  order.task.takes.clear();
+  return first_fit(view, order, reserved).worker != kNobody;
 }
 
 /// Like first_fit(), but a scheduler that chooses workers has the last word.
@@ -129,9 +145,8 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
   std::vector<OrderPtr> own;
   std::optional<Reserved> reserved;
   std::optional<std::uint64_t> blocking_job;
-  std::size_t depth = 0;
   TaskQueue::Pass pass = tasks_.begin_pass();
-  while (pass.has_task() && !batch_index_.open().empty() && depth < kBackfillDepthMax) {
+  while (pass.has_task() && !batch_index_.open().empty()) {
     const OrderPtr order = pass.order();
     if (!pass.examine(false)) continue;
     if (falls_to_manager(view.self, *order)) {
@@ -146,7 +161,6 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
     }
 
     if (blocking_job && order->name.job != *blocking_job) break;
-    if (reserved) depth++;
     const WorkerResources needs = resources_for(*order);
     const Workforce::Choice choice = is_unmet(needs) ? Workforce::Choice() : choose_now(view, *order, reserved);
     if (choice.worker == kNobody) {
@@ -155,7 +169,10 @@ std::vector<OrderPtr> BatchDispatcher::dispatch(const View& view, Epoch epoch, O
       // With backfilling, a shorter task of the same class may still fit.
       if (rules_.backfills && !reserved) reserved = reserve(view.now, *order);
       if (!rules_.backfills && is_wide(*order)) blocking_job = order->name.job;
-      if (!rules_.backfills && stands_for_class(*order)) pass.skip_class();
+      const bool is_hopeless =
+          !rules_.backfills ||
+          (reserved && (is_unmet(needs) || !may_backfill(view, *order, pass.least_flops_of_class(), *reserved)));
+      if (is_hopeless && stands_for_class(*order)) pass.skip_class();
       pass.leave();
       continue;
     }

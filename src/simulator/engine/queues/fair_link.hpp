@@ -48,6 +48,13 @@ class FairLink {
     bool is_slowed;            ///< True if the body ends later here than at the link before.
   };
 
+  struct ServedBody {
+    BodyId id;
+    std::uint32_t item;
+    bool is_open;
+    Tag end;  ///< An open body has none, because nothing of its pair can wait for it.
+  };
+
   /// For how long bodies will keep the link busy between clock() and some time, and when that ends.
   struct Outlook {
     Duration busy{};
@@ -94,10 +101,14 @@ class FairLink {
   Time next_due() const;
   /// Gives all output up to `now`. `pass(item)` sends a packet from clock() on, calls occupy_until(), and returns false
   /// if further copies of that item remain. `tell(estimate)` passes an estimate on. Neither may add to the link.
+  /// Returns next_due().
   template <class Pass, class Tell>
-  void serve(Time now, const Pass& pass, const Tell& tell) {
-    for (Time due = next_due(); due <= now; due = next_due()) {
-      advance(due);
+  Time serve(Time now, const Pass& pass, const Tell& tell) {
+    for (;;) {
+      const Time due = next_due();
+      if (due > now) return due;
+
+      if (due > clock_) advance(due);
       if (has_due_packet()) {
         if (pass(level(top_).turns.front().id)) pop_packet();
       } else if (has_estimates()) {
@@ -109,6 +120,11 @@ class FairLink {
   /// Both remove what the function selects. The bodies need not be open. The owner must forget the tags of their pairs.
   void remove_bodies_if(const std::function<bool(BodyId id, std::uint32_t item)>& is_removed);
   void remove_packets_if(const std::function<bool(std::uint32_t item)>& is_removed);
+  /// Lowers the tags of the bodies and packets that wait. The function returns the new one, and gets kNoBody for a
+  /// packet.
+  void retag(const std::function<Tag(Tag tag, BodyId body, std::uint32_t item)>& tag_of);
+  /// The bodies that are paced or share.
+  std::vector<ServedBody> served_bodies() const;
   /// The items of the packets that wait, in no particular order.
   std::vector<std::uint32_t> packets() const;
   /// The bodies that wait or are open.
@@ -120,6 +136,9 @@ class FairLink {
   /// The time that bodies have taken since the last call.
   Duration take_busy_time();
   Outlook outlook(Time until) const;
+
+  /// Begins to load the fronts of the lists, which are all that a quiet link uses.
+  void prefetch() const;
 
  private:
   __extension__ using Wide = unsigned __int128;
@@ -178,18 +197,25 @@ class FairLink {
     std::vector<BodyId> changed;
   };
 
-  const Level& level(std::uint8_t priority) const;
-  Level& level(std::uint8_t priority);
+  const Level& level(std::uint8_t priority) const { return priority == 0 ? lowest_ : higher_level(priority); }
+  Level& level(std::uint8_t priority) { return priority == 0 ? lowest_ : higher_level(priority); }
+  const Level& higher_level(std::uint8_t priority) const;
+  Level& higher_level(std::uint8_t priority);
   std::uint64_t spare() const { return top_ > 0 ? capacity_ : capacity_ - reserved_; }
   Duration time_until(const Level& of, Tag tag) const;
   std::uint64_t bytes_of(Tag work) const;
   Duration time_to_turn() const;
   Duration time_to_paced_end() const;
   void spend(Duration step, bool reaches_turn);
+  void note_busy(Tag work);
   std::uint64_t capacity_at(SerialisationRate rate) const;
   void follow_rate();
 
-  bool has_due_packet() const;
+  bool has_due_packet() const {
+    if (packets_left_ == 0) return false;
+    const Level& top = level(top_);
+    return top.packets > 0 && top.turns.front().tag <= top.virtual_time;
+  }
   void pop_packet();
   void settle();
   void settle(Level& of);
@@ -206,7 +232,9 @@ class FairLink {
   void note_change(BodyId id);
 
   bool has_share_changed() const;
-  bool has_estimates() const;
+  bool has_estimates() const {
+    return gives_estimates_ && bodies_left_ > 0 && (!level(top_).changed.empty() || has_share_changed());
+  }
   const std::vector<Estimate>& take_estimates();
   void estimate(BodyId id, std::vector<Estimate>& estimates);
 
@@ -241,17 +269,5 @@ class FairLink {
   std::uint64_t told_weight_ = 0;
   std::uint64_t told_spare_ = 0;
 };
-
-inline const FairLink::Level& FairLink::level(std::uint8_t priority) const {
-  if (priority == 0) return lowest_;
-  static const Level kUnused;
-  return priority <= higher_.size() ? higher_[priority - 1U] : kUnused;
-}
-
-inline FairLink::Level& FairLink::level(std::uint8_t priority) {
-  if (priority == 0) return lowest_;
-  if (priority > higher_.size()) higher_.resize(priority);
-  return higher_[priority - 1U];
-}
 
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "simulator/engine/agents/agent_process.hpp"
@@ -16,10 +18,23 @@ std::span<const AgentId> receivers_of(const LinkParcel& parcel) {
   return parcel.is_batch() ? parcel.receivers : std::span(&parcel.to, 1);
 }
 
+SlotMap<2, int>::Key channel_key(const LinkParcel& parcel, AgentId to, std::uint64_t channel) {
+  constexpr int kHopBits = 16;
+  return {channel << kHopBits | parcel.next_hop, std::uint64_t{index(parcel.id.from)} << 32 | index(to)};
+}
+
 /// Each priority of a pair and each transfer has its own state, and so has each passage of a route through one link.
 SlotMap<2, int>::Key pair_key(const LinkParcel& parcel, AgentId to) {
-  constexpr int kHopBits = 16;
-  return {channel_of(parcel) << kHopBits | parcel.next_hop, std::uint64_t{index(parcel.id.from)} << 32 | index(to)};
+  return channel_key(parcel, to, channel_of(parcel));
+}
+
+/// A message with a detour can be open beside another of its pair, so its body has a state of its own.
+bool has_body_apart(const LinkParcel& parcel) {
+  return parcel.part && parcel.has_detour;
+}
+
+SlotMap<2, int>::Key body_key(const LinkParcel& parcel, AgentId to) {
+  return has_body_apart(parcel) ? channel_key(parcel, to, kPriorities + parcel.id.number) : pair_key(parcel, to);
 }
 
 }  // namespace
@@ -95,7 +110,8 @@ void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
   if (!find_pairs(link, parcels_[slot])) return split_batch(slot);
   LinkParcel head = release(slot);
   const PairState pair = link.pairs.at_slot(found_pairs_.front());
-  CONCLAVE_ASSERT(pair.body == FairLink::kNoBody);
+  if (has_body_apart(head)) found_pairs_ = {link.pairs.insert(body_key(head, head.to)).first};
+  CONCLAVE_ASSERT(link.pairs.at_slot(found_pairs_.front()).body == FairLink::kNoBody);
 
   const FairLink::BodyId body = link.queue.begin({pair.tag, head.bytes, std::min(now_ + head.part->lasts, kFarFuture),
                                                   static_cast<std::uint32_t>(head.count()), 0, pair.priority});
@@ -110,7 +126,7 @@ void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
 void SharedLinks::revise_bodies(Link& link, const LinkParcel& revision) {
   FairLink::BodyId revised = FairLink::kNoBody;
   for (const AgentId to : receivers_of(revision)) {
-    const PairState* pair = link.pairs.find(pair_key(revision, to));
+    const PairState* pair = link.pairs.find(body_key(revision, to));
     if (!pair || pair->body == FairLink::kNoBody || pair->body == revised) continue;
     revised = pair->body;
     if (link.heads[revised].id.number == revision.id.number)
@@ -128,8 +144,9 @@ void SharedLinks::enter_packet(Link& link, std::uint32_t slot) {
     if (!find_pairs(link, parcel)) return split_batch(slot);
     PairState pair = link.pairs.at_slot(found_pairs_.front());
     after = pair.tag;
-    if (parcel.part && pair.body != FairLink::kNoBody) {
-      const FairLink::BodyId body = std::exchange(pair.body, FairLink::kNoBody);
+    PairState* open = has_body_apart(parcel) ? link.pairs.find(body_key(parcel, parcel.to)) : &pair;
+    if (parcel.part && open && open->body != FairLink::kNoBody) {
+      const FairLink::BodyId body = std::exchange(open->body, FairLink::kNoBody);
       after = std::max(after, queue.close(body, static_cast<std::uint32_t>(parcel.count())));
       catch_up(link);
     }
@@ -222,6 +239,7 @@ void SharedLinks::pass_on(Link& link, const FairLink::Estimate& estimate) {
     const Time began = head.head + head.latency_before;
     link.beginnings[{head.id.from, head.id.number, head.to}] = began;
     if (is_off(link, head, {began, began})) head.lost = DropReason::link_off;
+    expect_outage(link, began);
   }
   move_on(slot);
 }
@@ -374,6 +392,7 @@ void SharedLinks::sweep(Link& link) {
   catch_up(link);
   const auto forget = [&](const LinkParcel& parcel) {
     if (!is_stopped(parcel)) return false;
+    if (has_body_apart(parcel)) link.pairs.erase(body_key(parcel, parcel.to));
     for (const AgentId to : receivers_of(parcel)) {
       // The sender may have restarted, and begun a new body.
       const PairState* pair = link.pairs.find(pair_key(parcel, to));
@@ -396,6 +415,51 @@ void SharedLinks::sweep(Link& link) {
     link.waiting_bytes -= parcels_[slot].bytes_on_links();
     discard_if_stopped(slot);
   }
+  wake(link);
+}
+
+// Outages.
+
+/// Schedules an event for the end of the link's next outage.
+void SharedLinks::expect_outage(Link& link, Time after) {
+  if (link.id >= kFirstLimit) return;
+  const Topology& topology = simulation_.topology;
+  const Outage* next = next_link_outage(topology.outages, topology.routes.trunks[link.id].link, after);
+  if (!next || next->until == kNever || std::exchange(link.back_at, next->until) == next->until) return;
+  events_.push({.time = std::max(next->until - link.offset, now_), .what = kLinkIsBack, .source = link.id});
+}
+
+/// Removes the bodies that the link was carrying in an outage, and lets their pairs move up. Their last packets still
+/// pass, and report the loss.
+void SharedLinks::remove_cut_bodies(Link& link) {
+  catch_up(link);
+  std::set<FairLink::BodyId> cut;
+  std::map<SlotMap<2, PairState>::Key, FairLink::Tag> ends;
+  for (const FairLink::ServedBody& body : link.queue.served_bodies()) {
+    const LinkParcel& head = link.heads[body.id];
+    const auto began = link.beginnings.find({head.id.from, head.id.number, head.to});
+    if (began == link.beginnings.end() || !is_off(link, head, {began->second, now_ + link.offset})) continue;
+
+    cut.insert(body.id);
+    if (body.is_open) {
+      link.pairs.find(body_key(head, head.to))->body = FairLink::kNoBody;
+    } else {
+      FairLink::Tag& end = ends[pair_key(head, head.to)];
+      end = std::max(end, body.end);
+    }
+  }
+
+  const auto moved_up = [&](FairLink::Tag tag, const SlotMap<2, PairState>::Key& key, std::uint8_t priority) {
+    const auto end = ends.find(key);
+    return end != ends.end() && tag >= end->second ? tag - end->second + link.queue.present(0, priority) : tag;
+  };
+  for (const auto& [key, end] : ends)
+    if (PairState* pair = link.pairs.find(key)) pair->tag = moved_up(pair->tag, key, pair->priority);
+  link.queue.retag([&](FairLink::Tag tag, FairLink::BodyId body, std::uint32_t slot) {
+    const LinkParcel& parcel = body == FairLink::kNoBody ? parcels_[slot] : link.heads[body];
+    return moved_up(tag, pair_key(parcel, parcel.to), priority_at_link(parcel));
+  });
+  link.queue.remove_bodies_if([&](FairLink::BodyId body, std::uint32_t) { return cut.contains(body); });
   wake(link);
 }
 

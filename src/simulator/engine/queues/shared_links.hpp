@@ -98,8 +98,9 @@ class SharedLinks {
 
  private:
   // The kinds of events, in the order in which those of one instant are handled.
-  static constexpr Occurrence kSenderStops = Occurrence::alarm, kLinkIsSwept = Occurrence::reset,
-                              kParcelArrives = Occurrence::arrival, kLinkIsDue = Occurrence::ready;
+  static constexpr Occurrence kLinkIsBack = Occurrence::outage_ends, kSenderStops = Occurrence::alarm,
+                              kLinkIsSwept = Occurrence::reset, kParcelArrives = Occurrence::arrival,
+                              kLinkIsDue = Occurrence::ready;
   /// The values of LinkParcel::link from here on stand for the limits of senders.
   static constexpr std::uint32_t kFirstLimit = 1U << 31;
 
@@ -129,13 +130,13 @@ class SharedLinks {
     std::set<std::pair<AgentId, std::uint64_t>> transfers{};
     /// When the link began to carry each body, by its sender, number and receiver. Only outages of links need it.
     std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Time> beginnings{};
+    Time back_at = kNever;  ///< The end of the latest outage that has an event.
 
     /// Requires an empty queue.
     void forget_pairs() {
       pairs.clear();
       clear_and_trim(heads);
       transfers.clear();
-      beginnings.clear();
     }
   };
   /// The latest times at which parcels of a pair reach their receiver.
@@ -144,6 +145,13 @@ class SharedLinks {
     Time tail{};
   };
   using Pair = std::pair<AgentId, AgentId>;
+  /// How the link rules change the way of a copy through its receiver's card.
+  struct Detour {
+    Duration delay{};
+    bool is_lost = false;
+
+    bool any() const { return is_lost || delay > Duration::zero(); }
+  };
 
   // shared_links.cpp
   void schedule(std::uint32_t slot);
@@ -163,6 +171,14 @@ class SharedLinks {
   bool enter_limit(LinkParcel& parcel);
   void keep_order(LinkParcel& parcel);
   LinkParcel release(std::uint32_t slot);
+
+  // shared_link_rules.cpp
+  void enter_card(std::uint32_t slot);
+  bool is_affected(const LinkParcel& batch, std::size_t receiver) const;
+  void divide_by_rules(std::uint32_t slot);
+  void apply_rules(std::uint32_t slot);
+  Detour rule_on(LinkParcel& parcel);
+  Detour follow_head(const LinkParcel& part);
 
   // shared_link_queues.cpp
   Link& link_at(std::uint32_t id);
@@ -190,6 +206,8 @@ class SharedLinks {
   void sweep_at(Time time, const Link& link);
   void sweep_after_stop(const Link& link, AgentId sender);
   void sweep(Link& link);
+  void expect_outage(Link& link, Time after);
+  void remove_cut_bodies(Link& link);
 
   Simulation& simulation_;
   const Colocation colocation_;
@@ -208,6 +226,8 @@ class SharedLinks {
   std::map<std::tuple<AgentId, AgentId, std::uint64_t>, Time> fat_pipes_;
   std::deque<Link> limits_;
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> limit_ids_;  ///< The key is a sender and one of its ways.
+  /// The detours of the large messages whose last packets have not come, by sender, number and receiver.
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Detour> detours_;
   std::map<Pair, PairTimes> latest_arrivals_;
   std::size_t arrivals_kept_ = 0;  ///< The size of `latest_arrivals_` when its old entries were last removed.
   std::map<AgentId, std::vector<SenderStop>> stops_;
