@@ -47,7 +47,7 @@ class DatabaseSnapshot:
             self.follows_checkpoints, self._log = True, _log_of(database)
 
     def has_seen_checkpoint(self, database: str) -> bool:
-        """Call it before each transaction, and after the first. Closing the last connection makes a checkpoint, and removes the log."""
+        """Call it before each transaction, and after the first. Closing the last connection also makes a checkpoint."""
         if not self.follows_checkpoints:
             return False
 

@@ -23,7 +23,7 @@ import tempfile
 import threading
 import types
 import weakref
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from typing import Any, Callable, NoReturn
 
 from .._interpreter import _cleanup, _descriptors, _open_files
@@ -224,7 +224,7 @@ class Process:
         """The spec of a module that this process executes for itself, or None for a shared one."""
         file = str(found.origin or next(iter(found.submodule_search_locations or ()), ""))
         package = found.name.partition(".")[0]
-        is_source = file.endswith(".py") and os.path.isfile(file)
+        is_source = file.endswith(".py") and (type(found.loader) is SourceFileLoader or os.path.isfile(file))
         if found.has_location:
             _open_files.note_module(os.path.abspath(file))
         if (is_installed(file) and package not in self.fresh) or not (is_source or found.origin is None):
