@@ -54,6 +54,9 @@ class Cores(AllocationTest):
         wide = sold_job({"tasks": 40, "work": "10Gf"}, 10, {"capacity": 4}, platform={"star": {"cores": 4}})
         self.assertLess(latency_s(self.run_document(wide)), 12)
 
+    def test_a_prediction_need_not_foresee_the_auctions(self):
+        self.run_document(sold_job({"tasks": 40, "work": "1Mf"}, 40, checks=["prediction"]))
+
 
 class Waits(AllocationTest):
     def test_idle_bidders_do_not_lengthen_the_wait_for_a_lost_result(self):

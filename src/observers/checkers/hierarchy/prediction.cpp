@@ -5,7 +5,7 @@
 // The time for which the predicting root is down does not count, until a successor has taken the job over. The default
 // bound also allows for the work of jobs that start later, which may overtake and which no prediction can know. For the
 // same reason it leaves out the time in which a created task is open, the time by which tasks exceed estimates that
-// have no bound, and the time in which members wait for models (call_time.hpp).
+// have no bound, the time in which members wait for models (call_time.hpp), and the time until sold tasks are awarded.
 
 #include <fmt/format.h>
 
@@ -18,6 +18,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observers/checkers/busy_workers.hpp"
@@ -26,6 +27,7 @@
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/hierarchy/job_work.hpp"
 #include "observers/ledgers/work_recorder.hpp"
+#include "words/auction/events.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/stop_events.hpp"
@@ -63,6 +65,42 @@ class UnforeseenTime {
   Duration total_{};
 };
 
+/// Adds up the time in which sellers look for contractors. A search counts when it ends in an award, so one that is
+/// stuck excuses nothing.
+class SellingTime {
+ public:
+  explicit SellingTime(const RunFacts& facts) {
+    for (const Group& group : facts.roster.groups())
+      if (sells_work(facts.estimate, group)) sellers_.push_back(group.agents);
+  }
+
+  bool reads_record(const RecordType& kind) const {
+    return !sellers_.empty() && is_kind_among<AuctionOpened, TaskAwarded, TaskClosed>(kind);
+  }
+  void observe(const Event& event) {
+    if (std::ranges::none_of(sellers_, [&](const AgentRange& group) { return group.contains(event.agent); })) return;
+    if (const auto* call = event.record->as<AuctionOpened>())
+      for (const AuctionTask& task : call->tasks) first_calls_.try_emplace({event.agent, task.number}, event.time);
+    if (const auto* closed = event.record->as<TaskClosed>()) first_calls_.erase({event.agent, closed->task});
+
+    const auto* award = event.record->as<TaskAwarded>();
+    const auto called = award ? first_calls_.find({event.agent, award->task}) : first_calls_.end();
+    if (called == first_calls_.end()) return;
+
+    // Concurrent searches count once.
+    total_ += event.time - std::max(called->second, counted_until_);
+    counted_until_ = event.time;
+    first_calls_.erase(called);
+  }
+  Duration total() const { return total_; }
+
+ private:
+  std::vector<AgentRange> sellers_;
+  std::map<std::pair<AgentId, std::uint64_t>, Time> first_calls_;  ///< It has the tasks that wait for an award.
+  Time counted_until_{};
+  Duration total_{};
+};
+
 class Prediction final : public Checker {
  public:
   struct Options {
@@ -81,11 +119,12 @@ class Prediction final : public Checker {
         jobs_(facts),
         tally_(facts, faults_),
         calls_(roster_, faults_),
+        selling_(facts),
         error_(options.error) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | jobs_->interests(); }
   bool reads_record(const RecordType& kind) const override {
-    return jobs_.reads_record(kind) || CallTime::reads_record(kind) ||
+    return jobs_.reads_record(kind) || CallTime::reads_record(kind) || selling_.reads_record(kind) ||
            is_kind_among<TaskStarted, TaskResumed, TaskFinished, TaskPreempted, TaskStopped, TaskCreated, TaskSettled,
                          JobStarted, JobFinished, PerformancePredicted, EstimateExceeded, JobAbandoned>(kind);
   }
@@ -101,6 +140,7 @@ class Prediction final : public Checker {
       known_.insert(said->job);
     if (AgentExcuses(roster_).for_event(event.agent).is_permanent || violation_) return;
     unforeseen_.observe(event);
+    selling_.observe(event);
     if (const auto* abandoned = event.record->as<JobAbandoned>()) abandoned_.insert(abandoned->job);
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
     dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
@@ -177,7 +217,9 @@ class Prediction final : public Checker {
                               job_name(roster_, job.job), seconds(expected)));
   }
 
-  Duration unforeseen(const Event& event) const { return unforeseen_.total() + calls_.total(event.time); }
+  Duration unforeseen(const Event& event) const {
+    return unforeseen_.total() + calls_.total(event.time) + selling_.total();
+  }
 
   void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }
 
@@ -187,6 +229,7 @@ class Prediction final : public Checker {
   DeadlineTally tally_;
   BusyWorkers workers_{faults_};
   CallTime calls_;
+  SellingTime selling_;
   const std::optional<Probability> error_;
   struct Expectation {
     Duration makespan;
@@ -213,7 +256,7 @@ const bool registered = CheckerCatalog::add<Prediction>(
      .family = "hierarchy",
      .summary = "a job's makespan is predicted before it starts",
      .about = "A case is a job that has ended. One that `on_failure` has stopped is no evidence. The default bound "
-              "allows for all work of a dynamic job, and for other jobs. "
+              "allows for all work of a dynamic job, for auctions, and for other jobs. "
               "The time in which the root that made the prediction was down does not count.",
      .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
