@@ -96,6 +96,13 @@ class UnitsAndText(CliTest):
         graph = "digraph {\n  node [size=1e9]; a -> b; b -> c\n}\n"
         self.assertEqual(self.fingerprint(scenario, graph), self.fingerprint(scenario, graph.replace("; b ", ";\u00a0b\u00a0")))
 
+    def test_tracks_refuse_labels_that_are_merely_similar(self):
+        scenario = """stop_at: 2s
+agents: [{ group: peer, count: 3, stack: [traffic], places: { file: data }, workload: { requests: 1 } }]
+"""
+        self.assertIn("`ann` and `ann.` may be one agent or two",
+                      self.refusal(scenario, "agent,time (s),x,y\nann,0,0,0\nann.,1,2,2\nbob,0,5,5\n"))
+
     def test_round_trips_have_one_region_for_all_spellings(self):
         rows = "from,to,rtt_ms\nLima,Oslo,20\n%s,Pune,30\nOslo,Pune,15\n"
         self.assertEqual(self.fingerprint(REGIONS, rows % "Lima"), self.fingerprint(REGIONS, rows % "LIMA"))

@@ -11,6 +11,7 @@
 #include "core/text/wording.hpp"
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/row_labels.hpp"
+#include "simulator/import/tables/spoken_label.hpp"
 #include "simulator/import/tables/table.hpp"
 
 namespace conclave {
@@ -119,6 +120,7 @@ PlacesByLabel read_track_rows(Table& table, std::optional<WideCount> origin, Fil
 
   PlacesByLabel places;
   std::map<std::string, std::string> spellings;  // The first spelling of each label stands for all.
+  std::map<std::string, std::string> spoken;
   std::size_t gaps = 0, repeated = 0;
   for (std::size_t row = 0; row < table.size(); row++) {
     const bool gap = timed && !table.cell(row, kTrackX).has_value() && !table.cell(row, kTrackY).has_value();
@@ -126,7 +128,13 @@ PlacesByLabel read_track_rows(Table& table, std::optional<WideCount> origin, Fil
     if (gap) continue;
 
     const std::string written = labelled ? *track_cell(table, row, kTrackAgent).text : std::to_string(timed ? 0 : row);
-    const std::string& label = spellings.try_emplace(label_key(written), written).first->second;
+    const auto [spelling, is_new] = spellings.try_emplace(label_key(written), written);
+    const std::string& label = spelling->second;
+    if (const std::string& first = is_new ? spoken.try_emplace(label_as_spoken(label), label).first->second : label;
+        first != label)
+      throw CellError(table.place(row), fmt::format("`{}` and `{}` may be one agent or two", first, label),
+                      "spell them alike, or rename one");
+
     const Point2 place{track_coordinate(table, row, kTrackX), track_coordinate(table, row, kTrackY)};
     const Time time = timed ? track_time(table, row, times, *origin) : kStartOfRun;
     if (places[label].try_emplace(time, place).first->second == place) continue;

@@ -11,6 +11,7 @@
 #include "simulator/import/parse_cache.hpp"
 #include "simulator/import/tables/row_labels.hpp"
 #include "simulator/import/tables/sheet_cell.hpp"
+#include "simulator/import/tables/spoken_label.hpp"
 #include "simulator/import/xml.hpp"
 
 namespace conclave {
@@ -47,12 +48,6 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
     throw TableError(
         fmt::format("the file is in the format {}; expected an edge list, Matrix Market, GraphML or GML", format));
   return read_edge_rows(read_edge_sheet(text, columns), columns);
-}
-
-/// Returns the label without letter case and a final period, and with full-width letters as ordinary ones.
-std::string label_as_spoken(std::string_view label) {
-  if (label.ends_with('.')) label.remove_suffix(1);
-  return normalised(label, TextForm::spoken);
 }
 
 class GraphBuilder {
