@@ -136,7 +136,7 @@ class OwnData(CliTest):
         done = []
         for reserve in (9, 8, 9):
             self.write("tasks.csv", "name,reserve\n" + "".join(f"{name},{reserve}\n" for name in "abcdef"))
-            done.append("1 runs done" in self.expect(OK, self.conclave("sweep", "run", "sweep.yaml")).stdout)
+            done.append("1 run done" in self.expect(OK, self.conclave("sweep", "run", "sweep.yaml")).stdout)
         self.assertEqual([True, True, False], done)
 
 

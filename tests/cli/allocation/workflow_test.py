@@ -232,7 +232,7 @@ class Workflow(CliTest):
             PRESS["workflow"]["execution"]["tasks"][1]["runtimeInSeconds"] = seconds
             self.press(PRESS)
             result = self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))
-            done.append("1 runs done" in result.stdout)
+            done.append("1 run done" in result.stdout)
         self.assertEqual([True, True, False], done)
 
 

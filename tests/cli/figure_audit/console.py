@@ -19,7 +19,7 @@ WORK = ("^<completed> of <offered>", "<failed> failed", "<open> (?:open|lost)", 
         "completions from <from_ns> to <until_ns>",
         "measured? from <>", "<> requests? never offered")  # restate the scenario
 # The trace does not say when a timer was set, so waits_test.py tests the parts. Their sum is the ledger's mean latency.
-WAITS = ("<waits.without_path> more without a path", "mean <latency_ns.mean>: [^·]*", "slowest 5%: [^·]*")
+WAITS = ("known for only <waits.units> of", "mean <latency_ns.mean>: [^·]*", "slowest 5%: [^·]*")
 PHRASES = {
     "consensus": (
         "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided",

@@ -218,13 +218,13 @@ class Packages(WithPackages):
         for name, listing in {**used, "unused": {}}.items():
             self.install(name, "1.0", listing)
         self.define("import first, second, third\nclass Mine(Base):\n    def on_start(self):\n        import fourth")
-        self.assertIn("1 runs done", self.sweep("repetitions: 1"))
+        self.assertIn("1 run done", self.sweep("repetitions: 1"))
         self.install("unused", "2.0", {})
         self.assertIn("0 runs done", self.sweep("repetitions: 1"))
         for name, listing in used.items():
             with self.subTest(name):
                 self.install(name, "2.0", listing)
-                self.assertIn("1 runs done", self.sweep("repetitions: 1"))
+                self.assertIn("1 run done", self.sweep("repetitions: 1"))
 
     def test_an_interpreter_without_a_usable_shared_library(self):
         self.define("class Mine(Base): pass")

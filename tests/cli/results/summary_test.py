@@ -50,6 +50,7 @@ class Summary(CliTest):
         said = self.conclave("run", self.write("a.yaml", lossy), "--no-trace").stdout
         dropped = re.search(r"(\d+) dropped", said)[1]
         self.assertRegex(said, rf"(?s)\n +{dropped} lost\n.*messages completed: {dropped} lost\n")
+        self.assertRegex(said, r"waits +mean [\d.]+ ms: 100% travel\n")
         self.assertIn("so 1ms between hosts", said)
 
         retried = lossy.replace("[traffic]", "[exactly_once, traffic]") + "stop_at: 60ms"

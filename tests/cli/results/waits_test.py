@@ -546,7 +546,7 @@ class Expectations(WaitsTest):
             self.write("s.yaml", json.dumps({"scenario": "a.yaml", "repetitions": 1, "metrics": metrics,
                                              "parameters": [{"grid": {"agents.replica.pbft.batch_delay": ["10ms", "50ms"]}}]}))
             printed = self.expect(OK, self.conclave("sweep", "run", "s.yaml"))
-            done = re.search(r"(\d+) runs done", printed.stdout + printed.stderr)
+            done = re.search(r"(\d+) runs? done", printed.stdout + printed.stderr)
             return int(done[1]) if done else 0
 
         self.assertEqual(2, runs())

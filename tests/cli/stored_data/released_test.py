@@ -47,7 +47,7 @@ class Released(CliTest):
         self.assertEqual([("500us", "7", "4010520", "58"), ("500us", "8", "4010520", "58")], self.rows("merged.sqlite"))
         merge = self.conclave("sweep", "merge", "small_sweep.sqlite", "small_sweep.shard-1-of-2.journal")
         merged = self.expect(OK, merge)
-        self.assertIn("2 runs of 1 journals", merged.stdout)
+        self.assertIn("2 runs of 1 journal", merged.stdout)
         self.assertEqual(4, len(self.rows("small_sweep.sqlite")))
 
     def test_trace_and_ladder(self):

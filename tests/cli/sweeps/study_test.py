@@ -134,7 +134,7 @@ class Limits(Study):
         self.assertLessEqual(runs, 150)
         self.assertTrue(self.status()["complete"])
         self.assertIn(" 0 runs done", self.study(limit=limit, **keys))
-        self.assertIn(f" {480 - runs} runs done", self.study(**keys))
+        self.assertIn(f": {480 - runs} run", self.study(**keys))
         met = [0] * 49
         for row in self.rows():
             met[int(row[LATENCY][:-2])] += float(row["value"]) < 70e6

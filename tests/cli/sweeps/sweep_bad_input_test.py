@@ -97,7 +97,7 @@ class BadInput(Sweeps):
         self.assertGreater(there, 0)
         self.assertLess(there, 80)
         result = self.run_sweep()
-        self.assertIn(f"{80 - there} runs done", result.stdout)
+        self.assertIn(f": {80 - there} run", result.stdout)
         self.run_sweep("--db", "fresh.sqlite")
         self.assertEqual(self.export("fresh.sqlite"), self.export())
 

@@ -83,7 +83,7 @@ class Identity(RaftSweeps):
         self.assertEqual([(10, 20, True), (10, 30, True)], self.latencies_after("b.csv", *tables))
         self.assertEqual(2, self.status()["other_runs"])
         self.write("b.csv", tables[0].replace("40", "50"))
-        self.assertIn("1 runs done", self.run_sweep().stdout)  # the point with a.csv is reused
+        self.assertIn("1 run done", self.run_sweep().stdout)  # the point with a.csv is reused
 
     def test_covers_workflows(self):
         self.write("job.yaml", WORKFLOW)
@@ -116,7 +116,7 @@ class Identity(RaftSweeps):
         self.design("parameters: [grid: { agents.replica.count: [3, 5] }]")
         self.run_sweep()
         before = self.export()
-        self.assertIn("1 runs done", self.run_sweep("--force", "--where", "count = 3").stdout)
+        self.assertIn("1 run done", self.run_sweep("--force", "--where", "count = 3").stdout)
         self.assertIn("2 runs done", self.run_sweep("--force").stdout)
         self.assertEqual((2, 3), (self.status()["runs"], self.status()["other_runs"]))
         self.assertEqual(before, self.export())
@@ -161,7 +161,7 @@ class Programs(RaftSweeps):
         self.run_sweep(*shard)
         self.assertIn(" 0 runs done", self.run_sweep(*shard).stdout)
         self.write("logic.py", BROKEN)
-        self.assertIn("1 runs done", self.run_sweep(*shard).stdout)
+        self.assertIn("1 run done", self.run_sweep(*shard).stdout)
         self.expect(OK, self.conclave("sweep", "merge", "results/sweep.sqlite", "shards"))
         self.assertEqual(("fail", False), self.verdict())
 

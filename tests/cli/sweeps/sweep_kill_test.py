@@ -63,7 +63,7 @@ class Kill(Sweeps):
         self.assertGreaterEqual(kills, count(2, 5))
         self.assertLess(done, runs, "it was killed too late to show anything")
         result = self.run_sweep("--db", "killed.sqlite")
-        self.assertIn(f"{runs - done} runs done", result.stdout)
+        self.assertIn(f": {runs - done} run", result.stdout)
         self.assertIn(f"{done} reused", result.stdout)
         with sqlite3.connect(database) as connection:
             self.assertEqual([("ok",)], connection.execute("PRAGMA integrity_check").fetchall())

@@ -134,7 +134,7 @@ class ReleasedHalfDone(Sweeps):
         self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", self.journal))
         self.assertTrue(self.status("loss.yaml")["complete"])
         for done in (4, 0):  # the runs of another program are kept, but not reused
-            self.assertIn(f"{done} runs done", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
+            self.assertIn(f": {done} run", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
         self.assertEqual(4, self.status("loss.yaml")["other_runs"])
 
 

@@ -16,7 +16,7 @@ class Parameters(RaftSweeps):
 
     def test_seed_as_an_axis(self):
         self.design("parameters: [grid: { seed: [3, 9, 27] }]\nrepetitions: 2")
-        self.assertIn("1 points: 2 runs done", self.run_sweep("--where", "seed = 9").stdout)
+        self.assertIn("1 point: 2 runs done", self.run_sweep("--where", "seed = 9").stdout)
         self.assertIn("4 runs done", self.run_sweep().stdout)
         rows = self.rows("--wide")
         self.assertEqual([(first, r, first + r) for first in (3, 9, 27) for r in (0, 1)],
@@ -29,7 +29,7 @@ class Parameters(RaftSweeps):
 
     def test_seed_and_first_seed_select_the_same_points_in_every_command(self):
         self.design("parameters: [grid: { seed: [10, 20] }]\nrepetitions: 2")
-        self.assertIn("1 points: 2 runs done", self.run_sweep("--where", "seed = 11").stdout)
+        self.assertIn("1 point: 2 runs done", self.run_sweep("--where", "seed = 11").stdout)
         for where, points in (("first_seed = 20", 1), ("seed > 10", 2), ("seed > 11 and seed < 20", 0), ("seed != 10", 2)):
             result = self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--json", "--where", where))
             self.assertEqual(points, len(json.loads(result.stdout)["points"]), where)
@@ -62,7 +62,7 @@ class Parameters(RaftSweeps):
         self.design(far)
         self.run_sweep()
         self.design(far + "parameters: [grid: { agents.replica.raft.election_timeout: [150ms] }]")
-        self.assertIn("1 runs done", self.run_sweep().stdout)
+        self.assertIn("1 run done", self.run_sweep().stdout)
 
     def test_derived(self):
         self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { agents.replica.count: [4, 9] }]\n"
@@ -145,7 +145,7 @@ class Commands(RaftSweeps):
             with self.subTest(arguments):
                 result = self.conclave("sweep", arguments[0], "sweep.yaml", *arguments[1:])
                 self.assertIn(message, self.expect(OK, result).stderr)
-        self.assertIn("1 points", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--where", "count = 3")).stdout)
+        self.assertIn("1 point,", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--where", "count = 3")).stdout)
 
     def test_name_the_nearest_value_of_a_condition(self):
         self.design("parameters: [grid: { agents.replica.count: [3, 5] }]")

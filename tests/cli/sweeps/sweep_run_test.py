@@ -128,7 +128,7 @@ class Run(Sweeps):
                 for text in ("10ms", "77ms", "10ms"):
                     latency(text)
                     result = self.run_sweep("--db", f"{name}.sqlite")
-                    values.append((float(self.worst(f"{name}.sqlite")) // 1e6, "1 runs done" in result.stdout))
+                    values.append((float(self.worst(f"{name}.sqlite")) // 1e6, "1 run done" in result.stdout))
                 self.assertEqual([(10, True), (77, True), (10, False)], values)
 
     def worst(self, database):
@@ -269,7 +269,7 @@ class Failures(Sweeps):
         self.assertIn("timed out: stop_at=2000h", result.stdout)
         self.assertEqual({"ok": 1, "timed out": 1}, self.status()["by_status"])
         self.assertIn("0 runs done", self.run_sweep(code=CHECK_FAILED).stdout)
-        self.assertIn("1 runs done", self.run_sweep("--retry", code=CHECK_FAILED).stdout)
+        self.assertIn("1 run done", self.run_sweep("--retry", code=CHECK_FAILED).stdout)
 
     def test_of_the_memory_limit_is_a_row(self):
         self.write("tiny.yaml", TINY.replace("{ hosts: 5", "{ hosts: 5000"))

@@ -141,7 +141,7 @@ class Shards(Sweeps):
             self.assertIn("0 runs done", self.shard(part).stdout)
         # A point in front moves all others to other parts.
         self.write("sweep.yaml", SWEEP.replace("[500us, 1ms]", "[300us, 500us, 1ms]"))
-        self.assertEqual([3, 3], [int(re.search(r"(\d+) runs done", self.shard(part).stdout)[1]) for part in ("1/2", "2/2")])
+        self.assertEqual([3, 3], [int(re.search(r"(\d+) runs? done", self.shard(part).stdout)[1]) for part in ("1/2", "2/2")])
         self.run_sweep()
         self.merge()
         self.assertEqual(self.export(), self.export("merged.sqlite"))
@@ -179,7 +179,7 @@ class Shards(Sweeps):
         result = self.merge(code=USAGE)
         self.assertIn(f"{journal.name}:4: this line is damaged", result.stderr)
         self.assertIn(f"{journal.name}:13: the journal is cut off", result.stderr)
-        self.assertIn("10 runs of 1 journals", result.stdout)
+        self.assertIn("10 runs of 1 journal", result.stdout)
         self.assertEqual(10, self.status("merged.sqlite")["runs"])
 
     def test_of_another_sweep_are_refused(self):

@@ -230,7 +230,7 @@ metrics: { slowest: { path: metrics.latency_ns.max, unit: ms }, sent: metrics.me
         self.design("until: { metric: worst, rel_ci: 0.1, max: 5000 }")
         self.assertIn("at most 1 of the 16 jobs", self.command("submit", "--dry-run").stderr)
         self.design(TWO + "\nrepetitions: 5")
-        done = [self.run_sweep("--shard", f"{part}/4").stdout.split(" runs done")[0][-1] for part in range(1, 5)]
+        done = [self.run_sweep("--shard", f"{part}/4").stdout.split(" run")[0][-1] for part in range(1, 5)]
         self.assertEqual(["3", "3", "2", "2"], done)
 
     def test_reads_the_record_of_c9df2c54(self):

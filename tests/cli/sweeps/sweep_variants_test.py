@@ -70,7 +70,7 @@ class Variants(Designs):
                          [(row["scenario_file"], row["scenario"]) for row in self.rows()])
         self.write("other/raft.yaml", RAFT.replace("5ms", "30ms").replace("within: 2s", "within: 1ms"))
         said = self.run_sweep().stdout
-        self.assertIn("1 runs done", said)
+        self.assertIn("1 run done", said)
         self.assertEqual([1, 60], self.latencies_ms())
         command = shlex.split(said.split("reproduce: ")[1].splitlines()[0])
         self.assertEqual(self.rows()[1]["fingerprint"], self.run_json(*command[2:], code=CHECK_FAILED)["fingerprint"])

@@ -55,8 +55,12 @@ std::string waits_row(const Report& report, bool is_brief) {
   if (is_brief) lines = {brief_waits_line(waits)};
 
   if (measured.work.size() > 1) lines.front().insert(0, kind_in_words(kind) + ", ");
-  if (const auto pathless = waits.at("without_path").get<std::uint64_t>(); pathless > 0)
-    lines.front() += fmt::format(" · {} more without a path", pathless);
+
+  // The row of work already counts the units that did not complete.
+  const auto work = std::ranges::find(measured.work, kind, &WorkCount::kind);
+  const auto explained = waits.at("units").get<std::uint64_t>();
+  if (waits.at("without_path") > 0 && work != measured.work.end() && explained < work->completed)
+    lines.front() += fmt::format(" · known for only {} of the completed units", explained);
   if (!is_brief && has_closed_loop(report.scenario))
     lines.emplace_back("the loop is closed, so the latency follows from `outstanding`");
   return join_text(lines, "\n");

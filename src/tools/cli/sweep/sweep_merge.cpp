@@ -23,7 +23,8 @@ int execute(const SweepMergeCommand& command) {
   check_output(command.database, OutputKind::database, files, "the first argument");
   const MergeResult merged = merge_journals(command.database, files, command.campaign);
   if (merged.kept) print_sweep_note(merged.kept->text());
-  fmt::print("{} runs of {} journals are in {}\n", merged.runs, merged.journals, command.database);
+  fmt::print("{} of {} {} in {}\n", counted(merged.runs, "run"), counted(merged.journals, "journal"),
+             merged.runs == 1 ? "is" : "are", command.database);
   if (merged.superseded_journals > 0)
     fmt::print("left out {} with earlier `metrics`; the database has these runs with the current ones\n",
                counted(merged.superseded_journals, "journal"));

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/sweep/sweep.hpp"
 #include "tools/sweep/design/where.hpp"
@@ -67,14 +68,14 @@ int execute(const SweepPlanCommand& command) {
   }
   print_plan_notes(campaign->plan);
   if (sweep.limit) {
-    fmt::print("{} points, of which the search tries some with {} repetitions each: {} runs at most\n", points,
-               sweep.repetitions, ProgressTally().total(campaign->plan, where).planned);
+    fmt::print("{} points, of which the search tries some with {} each: {} runs at most\n", points,
+               counted(sweep.repetitions, "repetition"), ProgressTally().total(campaign->plan, where).planned);
     return validated();
   }
-  fmt::print("{} points, {} {} repetitions each from {}: {} runs{}\n", points, sweep.until ? "at most" : "of",
-             sweep.repetitions_max(),
+  fmt::print("{}, {} {} each from {}: {}{}\n", counted(points, "point"), sweep.until ? "at most" : "of",
+             counted(sweep.repetitions_max(), "repetition"),
              own_seeds ? "the point's seed" : fmt::format("seed {}", campaign->plan.provenance.first_seed),
-             points * sweep.repetitions_max(), sweep.until ? " at most" : "");
+             counted(points * sweep.repetitions_max(), "run"), sweep.until ? " at most" : "");
   return validated();
 }
 

@@ -70,8 +70,8 @@ class SweepConsole {
   int conclude(const SweepRunState& state, const SweepRunOptions& options) {
     progress_.clear();
     const double seconds = std::max(progress_.seconds(), 1e-6);
-    fmt::print("{} points: {} runs done in {:.1f} s ({:.1f} per second){}{}\n", state.points, state.done, seconds,
-               static_cast<double>(state.done) / seconds,
+    fmt::print("{}: {} done in {:.1f} s ({:.1f} per second){}{}\n", counted(state.points, "point"),
+               counted(state.done, "run"), seconds, static_cast<double>(state.done) / seconds,
                state.tally.without_results > 0 ? fmt::format(", {} without results", state.tally.without_results) : "",
                state.known > 0 ? fmt::format("; {} reused", state.known) : "");
 
