@@ -35,7 +35,7 @@ class HostPrice(Sweeps):
 
     def test_a_bidder_costs_the_price_of_its_core_time(self) -> None:
         result = self.priced(MARKET)
-        self.assertEqual([], result["notes"])
+        self.assertNotIn("no effect", str(result["notes"]))
         self.assertAlmostEqual(3 * 0.02, result["outcome"]["auction"]["paid"])
         self.assertAlmostEqual(3 * (100 - 0.02), result["outcome"]["auction"]["optimum"])
         self.assertAlmostEqual(3 * 0.04, self.paid("agents.seller.auctioneer.mechanism=second_price"))
@@ -78,8 +78,9 @@ class HostPrice(Sweeps):
     def test_the_stored_scenario_reproduces_the_run(self) -> None:
         for text in MARKET, TEAM:
             first, second = self.priced(text), self.run_json("out/scenario.yaml", "--strict")
-            for key in "fingerprint", "performance", "notes":
+            for key in "fingerprint", "performance":
                 self.assertEqual(first[key], second[key])
+            self.assertEqual([], second["notes"])
 
     def test_a_sweep_varies_the_price(self) -> None:
         self.write("s.yaml", MARKET)

@@ -244,7 +244,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
   if (!enrol(entry, group, draft)) return false;
-  complete_host_speed(group, draft.scenario.seed);
+  complete_host_speed(group, draft.section.seed);
   complete_stake(group, draft);
   complete_plan(entry, group, draft);
   read_per_agent(group, draft);
