@@ -4,7 +4,9 @@
 // they lose takes no time of the card, a delayed one comes to it later, and the duplicates of a packet pass it too.
 // A packet or a head carries the LinkRuling to its receiver, which records it. The other parts follow their head.
 //
-// The copies of a batch that no rule affects stay a batch, and carry no LinkRuling.
+// The copies of a batch that no rule affects stay a batch, and carry no LinkRuling. So do delayed and duplicated
+// packets, which take their turn with the batch. As single parcels, they would make voting under jitter 8 times as
+// slow.
 
 #include <utility>
 
@@ -27,12 +29,13 @@ bool SharedLinks::is_affected(const LinkParcel& batch, std::size_t receiver) con
   if (batch.part && !batch.part->is_head()) return detours_.contains({batch.id.from, batch.id.number, to});
 
   const TimeWindow leaving = batch.leaving_of_copy(receiver, colocation_);
-  const Fate fate =
-      batch.part ? simulation_.network.link_faults.judge(
-                       *batch.part->message.body, batch.part->message.id.envelope(to, leaving.until, leaving.until))
-                 : simulation_.network.link_faults.judge(*batch.broadcast->body,
-                                                         batch.id.envelope(to, leaving.from, leaving.until));
-  return fate.lost || fate.delay > Duration::zero() || fate.copies > 0;
+  const LinkFaults& faults = simulation_.network.link_faults;
+  if (!batch.part)
+    return faults.judge(*batch.broadcast->body, batch.id.envelope(to, leaving.from, leaving.until)).lost.has_value();
+
+  const WholeMessage& message = batch.part->message;
+  const Fate fate = faults.judge(*message.body, message.id.envelope(to, leaving.until, leaving.until));
+  return fate.lost || fate.delay > Duration::zero();
 }
 
 /// Takes the copies that the rules affect out of a batch. The runs of copies between them enter the card as batches.
