@@ -61,7 +61,10 @@ class SlotMap {
     if (*link == kNone) return;
 
     entries_.remove(std::exchange(*link, entries_[*link].next));
-    if (empty()) clear_and_trim(buckets_);
+
+    // Empty buckets spare the next busy period its growth, unless they are so many that their memory matters.
+    constexpr std::size_t kKeptBucketsMax = 1024;
+    if (empty() && buckets_.size() > kKeptBucketsMax) clear_and_trim(buckets_);
   }
 
   /// Removes the entries whose values the function selects. The others may get new slots.
@@ -122,7 +125,7 @@ class SlotMap {
 
   void chain(std::uint32_t slot) { entries_[slot].next = std::exchange(buckets_[bucket_of(key_at(slot))], slot); }
 
-  /// The table grows only when it has more entries than ever since it was empty, so no slot is free.
+  /// The table grows only when it has more entries than ever with these buckets, so no slot is free.
   void grow() {
     constexpr std::size_t kBucketsMin = 8;
     CONCLAVE_ASSERT(entries_.slots().size() == size());
