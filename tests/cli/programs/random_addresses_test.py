@@ -9,7 +9,7 @@ from support import OK, PROJECT, CliTest
 
 SCENARIO = f"""\
 agents:
-  - {{ group: n, program: [{sys.executable}, ./echo.py], speaks: maelstrom }}
+  - {{ group: n, program: [{sys.executable}, ECHO], speaks: maelstrom }}
   - {{ group: c, stack: [maelstrom_client], maelstrom_client: {{ workload: echo, rate: 5, time_limit: 1s }} }}
 """
 ECHO = """\
@@ -25,12 +25,12 @@ REFUSAL = "#include <errno.h>\nint personality(unsigned long persona) { errno = 
 
 class RandomAddresses(CliTest):
     def report(self, **environment):
-        done = self.conclave("run", self.write("run.yaml", SCENARIO), "--json", "--no-trace", environment=environment)
+        done = self.conclave("run", "run.yaml", "--json", "--no-trace", environment=environment)
         report = json.loads(self.expect(OK, done).stdout)
         return report["fingerprint"], {each["kind"]: each["text"] for each in report["advisories"]}
 
     def test_the_note_names_the_option_that_the_shipped_workflows_have(self):
-        self.write("echo.py", ECHO)
+        self.write("run.yaml", SCENARIO.replace("ECHO", str(self.write("echo.py", ECHO))))
         self.write("refusal.c", REFUSAL)
         subprocess.run(["cc", "-shared", "-fPIC", "-o", "refusal.so", "refusal.c"], cwd=self.folder, check=True)
         fingerprint, usual = self.report()

@@ -49,6 +49,10 @@ class KeptFiles(OutputsTest):
         self.assertNotIn("application_files", self.run_program(""))
         self.assertFalse((self.folder / "out/outputs").exists())
 
+    def test_a_file_with_an_absolute_path_is_kept_under_that_path(self):
+        self.run_program(f"pathlib.Path('{self.folder}/shop.log').write_text('x'); (here / 'table').write_text('y')")
+        self.assertEqual({f"root{self.folder}/shop.log": "x", "project/table": "y"}, self.kept())
+
     def test_a_file_beyond_the_limit_is_named(self):
         advice = self.run_program("open('large', 'w').truncate(17 << 20); pathlib.Path('small').write_text('x')")
         self.assertEqual({"home/small": "x"}, self.kept())

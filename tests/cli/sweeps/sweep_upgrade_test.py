@@ -177,8 +177,11 @@ class IgnoredKeys(Upgrade):
         fingerprints = self.column("held.yaml", "fingerprint")
         self.assertEqual((fingerprints[:2], 2), (fingerprints[2:], len(set(fingerprints))))
 
-    def test_runs_with_an_early_edition_have_its_note(self):
-        self.command("run", "held.yaml", "--jobs", 3)
+    def test_which_points_share_a_run_does_not_depend_on_the_jobs(self):
+        self.test_runs_with_an_early_edition_have_its_note(jobs=1)
+
+    def test_runs_with_an_early_edition_have_its_note(self, jobs=3):
+        self.command("run", "held.yaml", "--jobs", jobs)
         self.assertEqual([2], [kind["runs"] for kind in self.status("held.yaml")["note_kinds"]
                                if kind["kind"] == "ignored_edition"])
 

@@ -47,6 +47,10 @@ class AgentFolder:
         names = {path: "home" + path.removeprefix(home) for path in self._written_below(home)}
 
         mirrored = [path for path in self._written_below(self.mirror.top) if path not in names]
+        names |= {path: "root" + path.removeprefix(self.mirror.top) for path in mirrored
+                  if self.mirror.is_diverted(path) and not path.startswith(self.source + os.sep)}
+
+        mirrored = [path for path in mirrored if path not in names]
         project = os.path.commonpath([self.source, *mirrored])
         names |= {path: "project" + path.removeprefix(project) for path in mirrored}
         return {name: path for path, name in names.items()}
