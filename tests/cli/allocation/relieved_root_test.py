@@ -118,10 +118,9 @@ class Readers(AllocationTest):
 
 class OtherLayers(AllocationTest):
     def assert_bundled(self, document: Document) -> Document:
-        report: Document = self.run_document(document)
+        report: Document = self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--out", "out")
         self.assertEqual(1, report["performance"]["completed_share"])
-        received = report["metrics"]["enclosed_by_kind"]["hierarchy_result"]
-        self.assertGreater(received, 0)
+        self.assertIn('"name":"hierarchy_bundle"', (self.folder / "out/trace.jsonl").read_text())
         return report
 
     def test_bundles_pass_delivery_layers_under_loss(self) -> None:
@@ -149,7 +148,7 @@ class OtherLayers(AllocationTest):
     def test_a_manager_cannot_alter_the_results_in_its_bundles(self) -> None:
         document = tree(7, 40, {"chart": [{"manager": 0, "reports": "1..2"}, {"manager": 1, "reports": "3..4"},
                                           {"manager": 2, "reports": "5..6"}]},
-                        faults=[{"behaviour": "misreport", "agents": "member[1]"}])
+                        job={"work": "1Mf"}, faults=[{"behaviour": "misreport", "agents": "member[1]"}])
         self.assertGreater(self.assert_bundled(document)["outcome"]["hierarchy"]["waste"]["accusations"], 0)
 
 

@@ -4,6 +4,7 @@ agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1500, work: 100Mf } }, workload: { requests: 1 } }
 faults:
   - { behaviour: crash, agents: "member[0]", at: 900ms }
+stop_at: 5s
 expect:
   values:
     outcome.hierarchy.elections: "< 3"

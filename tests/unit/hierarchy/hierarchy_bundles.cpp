@@ -178,11 +178,11 @@ TEST_CASE("branch bundler: a locate reaches the root through the managers, as a 
 TEST_CASE("profile relay: the first profile goes to the collector, and a further one waits for the member's turn") {
   BundledMember member(12);
   CHECK(member.act({profile_for_electors()}) == "19:1 ");
-  CHECK(member.act({profile_for_electors()}) == "24ms ");
+  CHECK(member.act({profile_for_electors()}) == "48ms ");
   CHECK(member.act({profile_for_electors()}).empty());
   CHECK(member.fire(MemberTimer::kProfileTurn) == "electors:1 ");
 
-  CHECK(member.act({profile_for_electors()}) == "24ms ");
+  CHECK(member.act({profile_for_electors()}) == "48ms ");
   member.manage();
   CHECK(member.fire(MemberTimer::kProfileTurn).empty());
   CHECK(member.act({profile_for_electors()}) == "19:1 ");

@@ -13,7 +13,7 @@ void ProfileRelay::declare(const View& view, RecordPtr profile, bool answers_rol
                            Outbox& out) {
   CONCLAVE_ASSERT(relays_for(view.self));
   if (has_tried_collector_ || answers_roll_call) {
-    const Duration turn = repeated(rules_.handling, 2 * std::uint64_t{rules_.members.rank(view.self)});
+    const Duration turn = repeated(rules_.handling, 4 * std::uint64_t{rules_.members.rank(view.self)});
     if (!pending_) out.set_timer({.name = MemberTimer::kProfileTurn, .layer = layer}, turn);
     pending_ = std::move(profile);
     return;

@@ -3,7 +3,8 @@
 // 1. The ranks form blocks. A member's first profile, and its first after each place, goes to the last member of its
 //    block. That collector sends the block's profiles to the electors as one bundle.
 // 2. Any further attempt, and the answer to a roll call, goes to the electors directly, but only in the member's turn.
-//    The turns are two inputs apart, so profiles take at most half of an elector's time, whatever has failed.
+//    The turns are four inputs apart, so profiles take the quarter of the root's time that bundles and heartbeats
+//    leave, whatever has failed.
 //
 // A collector can therefore only delay its block until the next attempt. Electors send their own profiles at once.
 #pragma once
