@@ -48,7 +48,7 @@ def delivery(draw: random.Random) -> System:
         {"group": "user", "stack": layers, "traffic": {"to": "node"}, "workload": workload(draw, 20)},
         {"group": "node", "stack": layers}],
         {"crash": stop("crash_recover", "node[0]", 990, lasts="700ms"),
-         "byzantine": {"behaviour": "duplicate", "agents": "idle[1]"}}, "idle[0]")
+         "byzantine": {"behaviour": "replay", "agents": "idle[1]"}}, "idle[0]")
 
 
 def auction(draw: random.Random) -> System:
@@ -134,7 +134,8 @@ class Laws(CliTest):
         self.assertFalse([timer for timer in waits["timers"] if timer["name"].startswith("swim")])
         if trouble == "none":
             self.assertLess(parts["waiting"], latency / 4)
-        if trouble == "partition":
+        # An auctioneer's backoff goes on after a partition, whereas the other systems only retry.
+        if trouble == "partition" and system.kind != "auctioned_tasks":
             self.assertLess(parts["timer"], 2000 * MS, "no timer makes a partition last")
 
         named = named_faults(waits)
@@ -154,7 +155,10 @@ class Laws(CliTest):
         shares = []
         for seed in range(sizes.count(20, 60)):
             with self.subTest(seed=seed):
-                shares.append(self.check(seed))
+                share = self.check(seed)
+                # The time of a partition must be `waiting`, so it says nothing about the row's silence.
+                if TROUBLES[seed % len(TROUBLES)] != "partition":
+                    shares.append(share)
         self.assertLess(sum(shares) / len(shares), 0.25, "a row must not agree by saying nothing")
 
 

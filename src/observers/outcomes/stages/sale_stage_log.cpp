@@ -57,9 +57,14 @@ void SaleStageLog::list(AgentId auctioneer, std::uint64_t task, Time closed, std
 
   // The last call has succeeded, even if some of its awards have failed. A restart can reuse the task's number.
   bool is_last_call = true;
+  AgentId next_holder = kNobody;
   for (++mark; mark != none && mark->kind != Mark::Kind::closed; ++mark) {
-    if (mark->kind == Mark::Kind::awarded)
-      stages.push_back({mark->event, after_start_, UnitStage::Role::attempt, mark->bidder});
+    if (mark->kind == Mark::Kind::held) next_holder = mark->event.agent;
+    if (mark->kind == Mark::Kind::awarded) {
+      const std::string_view waits_for = next_holder == mark->bidder ? after_start_ : after_award_;
+      stages.push_back({mark->event, waits_for, UnitStage::Role::attempt, mark->bidder});
+      next_holder = kNobody;
+    }
     if (mark->kind != Mark::Kind::opened) continue;
     stages.push_back({mark->event, after_call_, is_last_call ? UnitStage::Role::wait : UnitStage::Role::attempt});
     is_last_call = false;
