@@ -43,7 +43,7 @@ def replication(draw: random.Random) -> System:
 
 
 def delivery(draw: random.Random) -> System:
-    layers = ["exactly_once", *draw.choice([[], ["fifo"]]), "traffic"]
+    layers = draw.choice([["exactly_once", "traffic"], ["exactly_once", "fifo", "traffic"]])
     return System("messages", [
         {"group": "user", "stack": layers, "traffic": {"to": "node"}, "workload": workload(draw, 20)},
         {"group": "node", "stack": layers}],
@@ -123,8 +123,8 @@ class Laws(CliTest):
         """Returns the share of `waiting` in the latency of the slowest unit."""
         system, trouble = SYSTEMS[seed % len(SYSTEMS)](random.Random(seed)), TROUBLES[seed % len(TROUBLES)]
         harmful = [] if trouble == "none" else [{**COMMON_FAULTS, **system.faults}[trouble]]
-        scenario = {"seed": seed, "stop_at": "30s", "agents": [*system.agents, IDLE],
-                    "faults": [stop("crash", system.bystander, 950), *harmful]}
+        scenario: Json = {"seed": seed, "stop_at": "30s", "agents": [*system.agents, IDLE],
+                          "faults": [stop("crash", system.bystander, 950), *harmful]}
         timing = self.timing(scenario, system.kind)
         waits, latency = timing["waits"], timing["latency_ns"]["max"]
         parts = waits["slowest_ns"]
