@@ -155,6 +155,11 @@ class WithLandlockOnly(WithCompiledPackages, GuardTest):
         self.assertTrue((self.folder / "out/verdict.json").exists())
         self.assertEqual(["other"], os.listdir(self.environment["TMPDIR"]))
 
+    def test_a_run_can_give_its_results_to_another_process(self):
+        self.application("import lxml.etree")
+        self.command(OK, "run", "run.yaml", "--twice")
+        self.command(OK, "test", "run.yaml", "--update")
+
     def test_a_program_can_have_many_compiled_modules(self):
         self.run_program(OK, "import numpy, zmq, lxml.etree, lxml.objectify, yaml")
         self.application("import numpy, zmq, lxml.etree, lxml.objectify, yaml")

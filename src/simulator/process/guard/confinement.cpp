@@ -1,6 +1,7 @@
 #include "simulator/process/guard/confinement.hpp"
 
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <linux/landlock.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
@@ -66,6 +67,19 @@ void confine_sockets() {
   filter.load(CallFilter::Threads::all);
 }
 
+/// The folders of the class Scratch, through which an ancestor of this process gets its results.
+std::vector<std::filesystem::path> scratch_folders_in(const std::filesystem::path& temporary) {
+  std::vector<std::filesystem::path> folders;
+  std::error_code failed;
+  std::error_code ignored;
+  for (std::filesystem::directory_iterator entry(temporary, failed), end; !failed && entry != end;
+       entry.increment(failed)) {
+    if (::fnmatch("conclave-??????", entry->path().filename().c_str(), 0) == 0 && !entry->is_symlink(ignored))
+      folders.push_back(entry->path());
+  }
+  return folders;
+}
+
 /// A thread from before the confinement of the main thread, which works while that one waits.
 class UnconfinedThread {
  public:
@@ -119,7 +133,11 @@ bool confine_thread(const std::filesystem::path& folder) {
 
   const bool is_main_thread = ::gettid() == ::getpid();
   if (is_main_thread && !unconfined_thread) unconfined_thread = new UnconfinedThread();
-  is_confined = confine_files({folder, is_main_thread ? folder_of_results : folder});
+  std::vector<std::filesystem::path> granted = scratch_folders_in(folder.parent_path());
+  granted.push_back(folder);
+  if (is_main_thread) granted.push_back(folder_of_results);
+
+  is_confined = confine_files(granted);
   return is_confined;
 }
 

@@ -18,8 +18,8 @@ void confine_process(const std::filesystem::path& folder);
 
 /// Whether confine_thread() protects the content of every file (Landlock, from Linux 6.2 on).
 bool can_confine_thread();
-/// Restricts only the files, and returns false if that has failed. Further calls have no effect. The main thread can
-/// also still write below the folder that spare_from_confinement() has named last.
+/// Restricts only the files, and returns false if that has failed. Further calls have no effect. The thread can still
+/// write in the scratch folders beside `folder`, and the main thread below the latest of spare_from_confinement().
 bool confine_thread(const std::filesystem::path& folder);
 void spare_from_confinement(const std::filesystem::path& results);
 /// Does the work with the rights that the main thread of this process had before confine_thread(), and rethrows its
