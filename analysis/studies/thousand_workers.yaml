@@ -1,5 +1,5 @@
 # A market, a hierarchy, and a hierarchy whose leaves sell its tasks in that market. Each gets the same tasks and 1,000 unequal
-# workers at the same price, some of which crash after 10 s. The agents that coordinate never crash.
+# workers at the same price, some of which crash after 10 s. The first 100 workers, which include the electors, never crash.
 title: 1,000 unequal workers under an auction, a hierarchy and both
 scenario:
   platform: { star: { latency: 5ms } }
@@ -39,5 +39,5 @@ repetitions: 5
 metrics:
   latency: performance.latency_ns.mean
   p99: performance.latency_ns.p99
-  cost: performance.paid_per_unit
-labels: { count: crashed workers, latency: mean latency, p99: 99th percentile, cost: cost per task }
+  cost: performance.paid_per_unit * 1000
+labels: { count: crashed workers, latency: mean latency, p99: 99th percentile, cost: "cost of 1,000 tasks" }
