@@ -15,6 +15,10 @@ namespace conclave::python {
 
 namespace {
 
+std::string take_exception_message() {
+  return Object::own(api.PyObject_Str(take_exception().get())).as<std::string>();
+}
+
 class HostedUnsyncedFiles final : public UnsyncedFiles {
  public:
   explicit HostedUnsyncedFiles(Object files) : files_(std::move(files)) {}
@@ -33,8 +37,7 @@ class HostedUnsyncedFiles final : public UnsyncedFiles {
     try {
       return files_[method](arguments...);
     } catch (const Raised&) {
-      throw UserError("cannot restore the files of an application: " +
-                      Object::own(api.PyObject_Str(take_exception().get())).as<std::string>());
+      throw UserError("cannot restore the files of an application: " + take_exception_message());
     }
   }
 
