@@ -18,7 +18,7 @@ import urllib.parse
 from stat import S_ISLNK
 from typing import Any, Callable
 
-from .._interpreter import _cleanup, _descriptors, _open_files
+from .._interpreter import _cleanup, _descriptors, _open_files, _reads
 from ._audit_listeners import listen
 
 # A time this close to `st_ctime` is the kernel's. Simulated times are decades earlier.
@@ -121,7 +121,8 @@ class FileTimes:
         outer, _current, _is_stamping = _current, None, True
         try:
             if isinstance(file, str):
-                resolved = os.path.realpath(os.path.dirname(file) if is_link else file)
+                with _reads.paused():
+                    resolved = os.path.realpath(os.path.dirname(file) if is_link else file)
                 if not (resolved + os.sep).startswith(self._prefix):
                     return False
             with contextlib.suppress(FileNotFoundError):  # a DirEntry outlives its file
