@@ -88,10 +88,10 @@ class Criteria(CliTest):
                 self.assertEqual(10, result["outcome"]["auction"]["done"])
 
     def test_one_weight_can_be_overridden_and_is_ranked(self):
-        self.assertEqual(40, self.price("criteria: { cost: 1, quality: 2 }", "--set",
+        self.assertEqual(40, self.price("criteria: { cost: 1, quality: 10 }", "--set",
                                         "agents.buyer.auctioneer.criteria.quality=19"))
         ranking = self.conclave("sweep", "sensitivity", "s.yaml", "--path", "criteria", "--figure", "welfare", "--seeds", 1)
-        self.assertIn("criteria.quality = 2 (stated)", ranking.stdout, ranking.stderr)
+        self.assertIn("criteria.quality = 10 (stated)", ranking.stdout, ranking.stderr)
 
     def test_small_prices_are_noted_unless_they_count(self):
         for options, reserve, note in (("scales: { cost: 100 }", 100, "hardly counts"), ("", 100, ""), ("", 1, ""),

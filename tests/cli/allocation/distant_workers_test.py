@@ -44,7 +44,7 @@ class DistantWorkers(AllocationTest):
         """An auction takes much longer than any route, so each of the five workers sells one task."""
         document = short_hierarchy(6, {"structure": "flat"}, {"tasks": 5, "work": "10Mf"}, {"requests": 1}, platform=TWO_REGIONS)
         document["agents"][0]["stack"].insert(-1, "auctioned")
-        document["agents"].append({"group": "contractor", "count": 10, "stack": ["bidder"]})
+        document["agents"].append({"group": "contractor", "count": 5, "stack": ["bidder"]})
         auctions = self.run_document(document)["outcome"]["auction"]["auctions"]
         self.assertEqual(5, len({each["auctioneer"] for each in auctions}))
 
