@@ -31,7 +31,8 @@ void BatchDispatcher::file_worker(AgentId worker) {
   const Subordinate& subordinate = subordinates_.at(worker);
   batch_index_.file(worker, {.has_room = subordinate.history.joined && subordinate.free_cores() > 0,
                              .is_on = pool_ && pool_->is_on(worker),
-                             .accepts_tasks = subordinate.accepts_tasks()});
+                             .accepts_tasks = subordinate.accepts_tasks(),
+                             .free_cores = subordinate.free_cores()});
   resource_index_.file(worker, subordinate.accepts_tasks() ? subordinate.free_resources() : WorkerResources(),
                        estimates_.top_speed(worker));
 }

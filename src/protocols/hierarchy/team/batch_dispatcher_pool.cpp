@@ -13,6 +13,7 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "protocols/hierarchy/team/batch_dispatcher.hpp"
@@ -149,7 +150,10 @@ void BatchDispatcher::resize_pool(const WorkerPool::Step& step) {
 
   // The packing can only start a worker, or keep one that has expired.
   const bool has_expired = std::ranges::any_of(changed, [&](AgentId worker) { return pool_->has_expired(worker); });
-  const bool packs = has_expired || !batch_index_.off_with_room().empty();
+  const TaskQueue& queue = tasks_.queue();
+  const bool has_room_for_all = queue.has_only_plain_tasks() && !subordinates_.checks_silence() &&
+                                std::cmp_less_equal(queue.size(), batch_index_.free_cores_on());
+  const bool packs = has_expired || (!batch_index_.off_with_room().empty() && !has_room_for_all);
   const std::set<AgentId> needed = packs ? start_workers(step) : std::set<AgentId>();
 
   for (const AgentId worker : changed) {

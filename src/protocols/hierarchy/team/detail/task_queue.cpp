@@ -28,6 +28,11 @@ OrderPtr TaskQueue::without_plan(const OrderPtr& order) {
 }
 
 void TaskQueue::add(const OrderPtr& order) {
+  const TaskDetails& details = details_of(order->task);
+  const bool is_plain =
+      !details.constrained() && details.author == kNobody && order->only == kNobody && !order->avoids_electors;
+  has_only_plain_tasks_ = is_plain && (has_only_plain_tasks_ || empty());
+
   const Rank rank = rank_of(*order);
   const std::uint64_t job = order->name.job;
   if (tasks_.emplace(rank, unplanned_jobs_.contains(job) ? without_plan(order) : order).second) tasks_of_job_[job]++;

@@ -39,6 +39,8 @@ class TaskQueue {
 
   bool empty() const { return tasks_.empty(); }
   std::size_t size() const { return tasks_.size(); }
+  /// True if each waiting task fits any free core of a worker with its role. It can be false until the queue is empty.
+  bool has_only_plain_tasks() const { return has_only_plain_tasks_; }
   Position begin() const { return tasks_.begin(); }
   Position end() const { return tasks_.end(); }
   /// The task that goes last. Requires that one waits.
@@ -99,6 +101,7 @@ class TaskQueue {
   std::map<std::uint64_t, std::size_t> tasks_of_job_;
   /// The index of classes. It keeps a class whose tasks have left until a pass has reached the end of the queue.
   std::map<PlacementClass, ClassBounds> classes_;
+  bool has_only_plain_tasks_ = true;
   /// The incident for which each paused task waits.
   std::map<TaskName, std::uint64_t> paused_;
   /// The jobs whose tasks lose their planned workers when they are added.
