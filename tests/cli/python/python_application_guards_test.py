@@ -135,7 +135,8 @@ class WithoutKernelGuards(OnEverySystem, GuardTest):
             self.assertEqual(ORDERS, self.orders.read_text())
 
     def test_an_option_allows_it(self):
-        self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"), options="outside_changes: report")
+        self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"), "--copy-data",
+                         options="outside_changes: report")
         self.assertEqual(ORDERS, self.orders.read_text())
         self.assertEqual("<orders/>", (self.folder / "out/outputs/node-0/project/orders.xml").read_text())
 
