@@ -12,11 +12,6 @@ std::vector<StageTrackerMaker>& stage_tracker_makers() {
   return makers;
 }
 
-std::vector<TimerMeaning>& timer_meanings() {
-  static std::vector<TimerMeaning> meanings;
-  return meanings;
-}
-
 }  // namespace
 
 bool add_stage_tracker(StageTrackerMaker make) {
@@ -38,17 +33,6 @@ std::string_view waits_after(std::string_view family, std::string_view record) {
       if (words.empty() && path.family == family && stage.record == record) words = stage.waits_for;
   CONCLAVE_ASSERT(!words.empty());
   return words;
-}
-
-bool add_timer_meaning(const TimerMeaning& meaning) {
-  timer_meanings().push_back(meaning);
-  return true;
-}
-
-const TimerMeaning* find_timer_meaning(std::string_view component, std::string_view timer) {
-  for (const TimerMeaning& meaning : timer_meanings())
-    if (meaning.component == component && meaning.timer == timer) return &meaning;
-  return nullptr;
 }
 
 }  // namespace conclave

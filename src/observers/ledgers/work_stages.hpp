@@ -90,18 +90,4 @@ bool add_stage_tracker() {
 /// Returns what a unit waits for after this record, by the family's WorkPath. Requires such a stage.
 std::string_view waits_after(std::string_view family, std::string_view record);
 
-/// A timer whose option or name alone would mislead on a path.
-struct TimerMeaning {
-  std::string_view component;
-  std::string_view timer;   ///< The name that the component has declared.
-  bool is_service = false;  ///< It simulates the work itself, so it counts however often it is set.
-  /// The timer's name if its length is not that of its option, or a doubling of it.
-  std::string_view if_other_length{};
-};
-
-/// Call it before main(). Returns true.
-bool add_timer_meaning(const TimerMeaning& meaning);
-/// Returns null for an ordinary timer.
-const TimerMeaning* find_timer_meaning(std::string_view component, std::string_view timer);
-
 }  // namespace conclave

@@ -76,8 +76,7 @@ class ConversationStages final : public StageTracker {
   std::map<Key, std::vector<Talk>> ended_;
 };
 
-const bool registered = add_stage_tracker<ConversationStages>() &&
-                        add_timer_meaning({.component = "model_provider", .timer = "generation", .is_service = true});
+const bool registered = add_stage_tracker<ConversationStages>();
 
 }  // namespace
 

@@ -272,10 +272,7 @@ bool add_task_end_rules() {
   });
 }
 
-// The timer of a task's next call also waits for the task's turn among other tasks, which `call_again` does not set.
-const bool registered =
-    add_stage_tracker<TaskStages>() && add_stage_tracker<BundleStages>() && add_task_end_rules() &&
-    add_timer_meaning({.component = "auctioneer", .timer = "call_again", .if_other_length = "turn_to_call"});
+const bool registered = add_stage_tracker<TaskStages>() && add_stage_tracker<BundleStages>() && add_task_end_rules();
 
 }  // namespace
 

@@ -16,6 +16,7 @@
 #include "core/catalog.hpp"
 #include "core/hash.hpp"
 #include "core/promises.hpp"
+#include "core/timer_meanings.hpp"
 #include "core/timer_names.hpp"
 #include "protocols/models/provider/prompt_cache.hpp"
 #include "protocols/models/provider/rate_limiter.hpp"
@@ -387,7 +388,8 @@ const bool registered =
                     "requests: 60 } }",
          .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}}) &&
     declare_promises("model_provider", {.checks = "model_accounting, model_limits, model_budgets"}) &&
-    declare_timers(kModelProvider, ModelProvider::timer_names());
+    declare_timers(kModelProvider, ModelProvider::timer_names()) &&
+    add_timer_meaning({.component = kModelProvider, .timer = "generation", .is_service = true});
 
 }  // namespace
 }  // namespace conclave

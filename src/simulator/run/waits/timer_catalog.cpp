@@ -9,8 +9,8 @@
 #include "core/component.hpp"
 #include "core/groups/agent_options.hpp"
 #include "core/reconnections.hpp"
+#include "core/timer_meanings.hpp"
 #include "core/timer_names.hpp"
-#include "observers/ledgers/work_stages.hpp"
 
 namespace conclave {
 
