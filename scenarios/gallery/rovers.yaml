@@ -5,3 +5,4 @@ network: { range: { within: 500 } }
 agents:
   - { group: robot, count: 10, stack: [rover], places: { area: [1400, 1000], speed: 0.25 } }
 stop_at: 6h
+expect: { warnings: [shared_variable] }  # the robots share the state of their world on purpose

@@ -9,5 +9,6 @@ agents:
 stop_at: 6h
 expect:
   verdict: pass
+  warnings: [shared_variable]  # the robots share the state of their world on purpose
   values:
     outcome.movement.distance.total: 15865..26441
