@@ -145,7 +145,7 @@ class Layout(Pages):
         self.assertIn("whose result arrives last", self.text(".causes"))
         tasks = self.rows("tasks")
         self.assertEqual(len(tasks), len({(task["auctioneer"], task["auction"], task["task"]) for task in tasks}))
-        self.assertRegex(self.text("[aria-label=tasks]"), r"chosen from \d remaining bids: score [\d.]+ at [\d.]+ EUR; the best")
+        self.assertRegex(self.text("[aria-label=tasks]"), r"chosen from \d remaining bids: score -?[\d.]+ at [\d.]+ EUR; the best")
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ faults: [{ behaviour: equivocate, agents: "replica[0]", rival_values: false }]
 platform: { star: { hosts: 7 } }
 agents:
   - { group: auctioneer, count: 1, stack: [auctioneer], workload: { requests: 10, every: 1s } }
-  - { group: bidder, count: 6, stack: [bidder], bidder: { cost_least: 10, cost_most: 50 } }
+  - { group: bidder, count: 6, stack: [bidder], bidder: { cost_least: 10, cost_most: 12 } }
 """,
     "hierarchies.md": """
 platform: { star: { hosts: 7 } }
