@@ -94,7 +94,8 @@ class KnownAnswers(ExecutionTest):
                 self.assertEqual(expected, self.latencies(cluster("tendermint", execution, at_once(5), options={"batch": 1})))
                 self.assertEqual(ahead, self.result["outcome"]["consensus"]["execution"]["lag_max"])
                 self.assertAlmostEqual(500 / expected[-1], self.result["outcome"]["consensus"]["execution"]["busy_share"], 2)
-                self.assertEqual(300, self.waits()["execution"])
+                # Ordering that runs ahead overlaps the executions. It comes before a request's proposal, so it is no `execution`.
+                self.assertEqual(300 if lag == 0 else 263, self.waits()["execution"])
 
     def test_tendermint_fills_the_next_block_after_the_wait(self):
         content = cluster("tendermint", {"per_block": "200ms", "lag": 0}, {"requests": 4, "every": "25ms"})

@@ -123,7 +123,10 @@ def figures(summary, found, results):
             yield from read_row("work", text, WORK, work_figures(kind, results, bool(re.search(r"from \d", text))))
         elif name == "waits":
             named = re.match(r"([a-z ]+), mean", text)
-            timing = results["work_timing"][named[1].replace(" ", "_")] if named else next(iter(results["work_timing"].values()))
+            work = named[1].replace(" ", "_") if named else next(iter(results["work_timing"]))
+            timing = results["work_timing"][work]
+            if "from_ns" in (timing["waits"] or {}):  # The row leaves out the warm-up.
+                timing = {**timing, "latency_ns": results["over_time"][work]["latency_ns"]}
             yield from read_row(name, re.sub(r"\n +(?!slowest|the loop)", " ", lines).replace("\n", " · "), WAITS, timing)
         elif instance := results.get("instances", {}).get(name):
             own = {key: value for family in found["instances"][name].values() for key, value in family.items()}

@@ -285,6 +285,9 @@ class Parts(WaitsTest):
         node = {"disk": {"sync": "1ms"}, "clock": {"drift": "10ppm"}, "exactly_once": {"durable": True}}
         timers = self.waits(peers("exactly_once", faults=faults, node=node))["timers"]
         self.assertEqual("agents.node.exactly_once.timeout", timers[0]["option"])
+
+    def test_a_loss_stands_beside_the_timer_whose_message_it_has_stopped(self):
+        timers = self.waits(peers("exactly_once", faults=[{"link": "loss", "probability": "30%"}]))["timers"]
         self.assertEqual(("lost", 0), (timers[0]["faults"][0]["what"], timers[0]["faults"][0]["position"]))
 
     def test_python_names_a_timer_by_its_key_and_an_await_by_its_place(self):

@@ -22,7 +22,7 @@ void LossLog::observe(const Event& event) {
   first_fault_ = std::min(first_fault_, event.time);
   if (event.kind == EventKind::dropped) {
     // The copies that a link rule has added are not among those that the sender has counted.
-    if (event.copy == 0) add_stopped_copy(event.peer, event.message, circumstance_of_drop(event, fault));
+    if (event.copy == 0) add_stopped_copy(event, circumstance_of_drop(event, fault));
     return;
   }
 
@@ -32,21 +32,33 @@ void LossLog::observe(const Event& event) {
   if (effect == FaultEffect::slowed) note_state(What::slow, event, fault);
 }
 
-void LossLog::add_stopped_copy(AgentId sender, std::uint64_t message, const Circumstance& reason) {
-  if (stopped_.size() <= index(sender)) stopped_.resize(index(sender) + std::size_t{1});
-  std::vector<StoppedMessage>& own = stopped_[index(sender)];
-  auto known = std::ranges::lower_bound(own, message, {}, &StoppedMessage::number);
-  if (known == own.end() || known->number != message) known = own.insert(known, {message});
+void LossLog::add_stopped_copy(const Event& drop, const Circumstance& reason) {
+  if (stopped_.size() <= index(drop.peer)) stopped_.resize(index(drop.peer) + std::size_t{1});
+  std::vector<StoppedMessage>& own = stopped_[index(drop.peer)];
+  auto known = std::ranges::lower_bound(own, drop.message, {}, &StoppedMessage::number);
+  if (known == own.end() || known->number != drop.message) {
+    known = own.insert(known, {drop.message, drop.time, drop.agent});
+  } else {
+    known->receiver = kNobody;
+  }
   known->copies.add(reason);
 }
 
-StoppedCopies LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after) const {
+StoppedCopies LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after,
+                                      const StopAt& stop_at) const {
   StoppedCopies all;
   if (index(sender) >= stopped_.size()) return all;
   const std::vector<StoppedMessage>& own = stopped_[index(sender)];
   for (auto each = std::ranges::lower_bound(own, first, {}, &StoppedMessage::number);
-       each != own.end() && each->number < after; ++each)
-    all.add(each->copies);
+       each != own.end() && each->number < after; ++each) {
+    // The loss of a message has no effect if its receiver is down.
+    const Circumstance stop = each->receiver == kNobody ? Circumstance() : stop_at(each->receiver, each->time);
+    if (stop.what == Circumstance::What::down) {
+      all.add(stop);
+    } else {
+      all.add(each->copies);
+    }
+  }
   return all;
 }
 

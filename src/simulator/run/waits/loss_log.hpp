@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <utility>
 #include <vector>
@@ -36,9 +37,12 @@ class LossLog {
   /// Takes a `dropped` event, or an emitted FaultInjected.
   void observe(const Event& event);
 
+  /// Says whether an agent was stopped at a time.
+  using StopAt = std::function<Circumstance(AgentId agent, Time time)>;
+
   /// Returns the dropped copies of the sender's messages from `first` to before `after`. The reason `down` means that
-  /// the host of its agent or of the sender was off.
-  StoppedCopies stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after) const;
+  /// its agent was down, or that the sender's host was off.
+  StoppedCopies stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after, const StopAt& stop_at) const;
   /// Returns the entry of the fault that last did this to the agent up to that time, or kNoFaultEntry.
   std::uint32_t fault_behind(Circumstance::What what, AgentId agent, Time time) const;
   /// The time at which a message was first dropped, or a fault first reported; kNever if there was neither.
@@ -47,10 +51,12 @@ class LossLog {
  private:
   struct StoppedMessage {
     std::uint64_t number = 0;
+    Time time{};                 ///< When its first copy was dropped.
+    AgentId receiver = kNobody;  ///< It is kNobody if several copies were dropped.
     StoppedCopies copies{};
   };
 
-  void add_stopped_copy(AgentId sender, std::uint64_t message, const Circumstance& reason);
+  void add_stopped_copy(const Event& drop, const Circumstance& reason);
   void note_state(Circumstance::What what, const Event& event, std::uint32_t fault);
 
   Time first_fault_ = kNever;

@@ -92,7 +92,8 @@ struct PathSegment {
   /// The position in the TimerCatalog, if the part is `timer`, or `waiting` that the expiry of a timer has ended.
   std::uint32_t timer = kNoTimer;
   Circumstance beside{};
-  std::string_view waits_for{};  ///< The words of its stage, which may be empty. They live as long as the RunPaths.
+  std::uint32_t running = kNoTimer;  ///< The timer that has run during `waiting`, if the path has followed one.
+  std::string_view waits_for{};      ///< The words of its stage, which may be empty. They live as long as the RunPaths.
 
   Duration length() const { return until - from; }
 };

@@ -211,7 +211,8 @@ Circumstance PathWalker::stopper_of_attempt(StepId expiry) {
   const std::uint64_t first = steps[setter.position].first_message, after = steps[setter.position + 1].first_message;
 
   if (!misses_) collect_misses();
-  StoppedCopies stopped = losses_.stopped_copies(setter.agent, first, after);
+  StoppedCopies stopped = losses_.stopped_copies(setter.agent, first, after,
+                                                 [this](AgentId agent, Time time) { return stop_at(agent, time); });
   for (auto miss = misses_->lower_bound({setter.agent, first});
        miss != misses_->end() && miss->first < std::pair(setter.agent, after); ++miss)
     stopped.add(miss->second);

@@ -32,9 +32,15 @@ std::vector<Time> returns_of_agents(const RunFacts& facts) {
   return returns;
 }
 
-bool can_be_timers_cost(const RunPaths& paths, const PathSegment& segment) {
-  return segment.part == WaitPart::timer && segment.until > paths.first_fault() &&
-         segment.beside.what != Circumstance::What::cut && !paths.timer(segment.timer).option.empty();
+/// Returns the timer whose cost the segment can be, or kNoTimer. A timeout that repeats is `waiting`, but each expiry
+/// is its cost if the agent that it watches is stopped.
+std::uint32_t costing_timer(const RunPaths& paths, const PathSegment& segment) {
+  std::uint32_t timer = segment.part == WaitPart::timer ? segment.timer : kNoTimer;
+  if (segment.running != kNoTimer && segment.beside.agent != kNobody && !paths.timer(segment.running).retransmits)
+    timer = segment.running;
+
+  const bool is_after_fault = segment.until > paths.first_fault() && segment.beside.what != Circumstance::What::cut;
+  return timer != kNoTimer && is_after_fault && !paths.timer(timer).option.empty() ? timer : kNoTimer;
 }
 
 /// A wait that is counted in heartbeats lasts as long however short they are, unless they carry the retransmissions.
@@ -56,10 +62,11 @@ bool is_cost_of_absent_leaders(const TimerStalls& found, const NetworkEstimate& 
 void TimerStallCounter::add_path(const EndedUnit& unit, std::span<const PathSegment> segments) {
   latency_s_ += seconds(unit.latency());
   for (const PathSegment& segment : segments) {
-    if (!can_be_timers_cost(paths_, segment)) continue;
+    const std::uint32_t timer = costing_timer(paths_, segment);
+    if (timer == kNoTimer) continue;
     if (is_open_at_return(unit)) return;
 
-    Waits& waits = by_timer_[segment.timer];
+    Waits& waits = by_timer_[timer];
     if (std::exchange(waits.last_unit, &unit) != &unit) waits.of_last_unit = {};
     waits.of_last_unit += segment.length();
     waits.longest = std::max(waits.longest, waits.of_last_unit);

@@ -19,7 +19,9 @@ std::optional<std::uint64_t> key_of_step(StepId id) {
 
 /// Joins the segment with the later one if both are the same `waiting`.
 void append_segment(const PathSegment& segment, std::vector<PathSegment>& segments) {
-  const auto facts = [](const PathSegment& of) { return std::tie(of.part, of.timer, of.beside, of.waits_for); };
+  const auto facts = [](const PathSegment& of) {
+    return std::tie(of.part, of.timer, of.beside, of.running, of.waits_for);
+  };
   if (segment.part == WaitPart::waiting && !segments.empty() && facts(segments.back()) == facts(segment)) {
     segments.back().from = segment.from;
   } else {
@@ -139,7 +141,7 @@ void UnitWalker::add_stage(const EndedUnit& unit, const Stage& stage, std::span<
       if (segment.until == known) ended_by = segment.timer;
       segment.beside = fault_of(stage, segment);
       segment.part = WaitPart::waiting;
-      segment.timer = ended_by;
+      segment.running = std::exchange(segment.timer, ended_by);
     } else if (segment.part == WaitPart::timer) {
       segment.beside = fault_of(stage, segment);
     } else if (segment.part == WaitPart::computation) {
