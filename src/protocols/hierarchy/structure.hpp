@@ -62,7 +62,7 @@ struct ManagerCosts {
   Duration message{};       ///< c: of a manager, for each message
   Duration report_every{};  ///< each report is heard from this often; never if 0
   Duration handling{};      ///< h: the time for one input
-  double tasks = 0;         ///< N: the tasks of all jobs, or 0 if their time is unknown
+  double tasks = 0;         ///< N: the tasks of competing jobs, or 0 if their time is unknown
   double task_s = 0;        ///< t: the mean time of a task, in seconds
   std::uint64_t stages = 1;  ///< D: the tasks on the longest path of a job
   std::uint32_t cores = 1;   ///< The number of tasks that a worker runs at once.

@@ -261,6 +261,18 @@ double mean_task_s(const Deployment& deployment, const std::vector<OwnerLoad>& o
   return tasks > 0 && speed > 0 ? flops / tasks / speed : 0;
 }
 
+/// The tasks of the jobs that can delay each other: those of the longest busy period at half of the members' speed.
+/// A light stream therefore gets the span that suits its latency, however long it lasts.
+double competing_tasks(const std::vector<OwnerLoad>& owners, const ManagerCosts& costs, std::uint32_t members) {
+  const auto doubled = [](double time_s) {
+    return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(std::min(2 * time_s, 1e6)));
+  };
+  const Duration job = doubled(costs.task_s * static_cast<double>(costs.stages));
+  const Duration each = doubled((costs.task_s + seconds(costs.handling)) / members / costs.cores);
+  const std::uint64_t tasks = tasks_in_busy_period(owners, job, each, UINT32_MAX);
+  return static_cast<double>(std::max(tasks, largest_job(owners).tasks));
+}
+
 /// A worker waits for orders unless `window` - 1 tasks last as long as a result and the next order travel.
 void derive_window(MemberOptions& options, const PathEstimate& path, const Shape& shape, double task_s) {
   if (task_s == 0) return;
@@ -421,9 +433,9 @@ ManagerCosts manager_costs(const MemberOptions& options, const Deployment& deplo
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   costs.task_s = mean_task_s(deployment, owners);
   if (costs.task_s == 0) return costs;
-  for (const OwnerLoad& owner : owners) costs.tasks += owner.tasks();
   costs.stages = largest_job(owners).stages;
   costs.cores = cores_per_worker(options, deployment.estimate.of(deployment.group.agents));
+  costs.tasks = competing_tasks(owners, costs, deployment.group.agents.count);
   return costs;
 }
 

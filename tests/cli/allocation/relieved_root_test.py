@@ -58,6 +58,20 @@ class KnownAnswers(AllocationTest):
         members = count(60, 300)
         self.assert_ends_within(11.6, tree(members, 10 * members, job={"work": "1Gf"}))
 
+    @in_both_sizes
+    def test_a_light_stream_keeps_its_latency_however_long_it_lasts(self) -> None:
+        members = count(300, 1000)
+        for options in {}, {"span": 16}:
+            with self.subTest(options):
+                document = tree(members, 10, options)
+                document["agents"][1]["workload"] = {"rate": f"{members // 5}/s", "duration": "20s", "start": "1s"}
+                report = self.run_document(document)
+                latency_ns = report["performance"]["latency_ns"]["mean"]
+                self.assertLess(latency_ns, 0.18e9 if options else 0.15e9)
+                jobs = report["outcome"]["hierarchy"]["jobs"]
+                predicted_ns = sum(job["predicted"]["makespan"] for job in jobs) / len(jobs)
+                self.assertAlmostEqual(predicted_ns, latency_ns, delta=0.3 * latency_ns)
+
     def test_orders_with_inputs_share_the_link(self) -> None:
         self.assert_ends_within(0.18, tree(41, 400, handling="0s", job={"work": "10Mf", "bytes": "10kB", "layers": 10}))
 

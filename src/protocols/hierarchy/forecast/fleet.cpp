@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
@@ -31,6 +32,11 @@ Fleet::Fleet(std::vector<OrgNode> nodes) : nodes_(std::move(nodes)) {
     }
   }
   std::ranges::stable_sort(by_power_, std::greater<>(), power_at);
+  unit_hold_ = conclave::longest_hold(nodes_, {.handling = Duration(1), .bundles = true});
+}
+
+Duration Fleet::longest_hold(Duration handling) const {
+  return repeated(handling, static_cast<std::uint64_t>(unit_hold_.count()));
 }
 
 double Fleet::speed_at(std::uint32_t kind) const {

@@ -22,6 +22,8 @@ class Fleet {
   double speed_at(std::uint32_t kind) const;
   /// The speed of the fastest core.
   double top_speed() const;
+  /// The longest time for which managers that need `handling` for an input hold a result in their bundles.
+  Duration longest_hold(Duration handling) const;
 
   /// Returns the organisation of these workers, the `strongest` ones, the fastest one, and all their managers. A job of
   /// that many tasks therefore has the same lower bound there as in the whole. Other agents are ignored.
@@ -35,6 +37,8 @@ class Fleet {
   /// The position of the worker with the fastest core, or 0 if there is no worker.
   std::uint32_t fastest_ = 0;
   std::map<std::uint32_t, double> speeds_;
+  /// That hold is proportional to the handling, and this is its length for one nanosecond.
+  Duration unit_hold_{};
 };
 
 }  // namespace conclave

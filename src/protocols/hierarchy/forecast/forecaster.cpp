@@ -131,13 +131,15 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
     queue.backlog = backlog(sight.nodes(), sight.progress, jobs, tasks_ahead_of(start.ledger));
   }
   for (const auto& [worker, wait] : sight.start_up) queue.backlog[worker] += wait;
+  if (jobs_.begun() > 1 && facts_.limits.bundles) queue.hold = sight.fleet.longest_hold(facts_.limits.handling) / 2;
 
   const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
     return expect(start.epoch, job, sight.nodes(), workers, start.ledger.urgencies(), waits);
   };
   const PerformancePredicted planned = written(plan.workers, queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
-    const PerformancePredicted online = written({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams});
+    const PerformancePredicted online =
+        written({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams, .hold = queue.hold});
     if (online.makespan <= planned.makespan) return {online, std::move(queue), {}};
   }
   return {planned, std::move(queue), plan.workers};

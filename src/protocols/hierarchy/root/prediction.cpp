@@ -57,6 +57,7 @@ class Forecast {
         tails_(queue.tails),
         facts_(facts),
         at_team_leaders_(queue.at_team_leaders),
+        busy_hold_(queue.hold),
         rank_(urgencies.empty() ? upward_ranks(tasks, nodes, facts) : urgencies),
         successors_(tasks.size()),
         followers_(tasks.size(), kNoTask),
@@ -217,8 +218,10 @@ class Forecast {
     moments_.insert({done + trip(depth, bytes_up(task)) + verifying + hold(), false, {}, task});
   }
 
-  /// With few tasks, most results find their managers' gaps over, or end the last open task of a branch.
-  Duration hold() const { return std::ssize(tasks_) > cores_ / 2 ? handling_.hold() : Duration(); }
+  /// With few tasks and no other job, most results find their managers' gaps over, or end a branch's last open task.
+  Duration hold() const {
+    return std::max(busy_hold_, std::ssize(tasks_) > cores_ / 2 ? handling_.hold() : Duration());
+  }
 
   /// A task for which only the root is qualified.
   void begin_at_root(std::uint32_t task, Duration at) {
@@ -352,6 +355,7 @@ class Forecast {
   const std::vector<Duration>& tails_;
   const PredictionFacts facts_;
   const bool at_team_leaders_;
+  const Duration busy_hold_;  ///< See PredictionQueue::hold.
   const std::vector<Duration> rank_;
   std::vector<std::vector<std::uint32_t>> successors_;
   std::vector<std::uint32_t> followers_;          ///< by task: the next one on its planned worker

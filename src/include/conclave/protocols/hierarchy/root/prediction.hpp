@@ -54,6 +54,8 @@ struct PredictionQueue {
   /// By task, or empty: a time that the makespan adds to its end. With the latest deadline less the task's own, all
   /// deadlines are met if the makespan meets the latest.
   std::vector<Duration> tails{};
+  /// The mean time for which managers hold a result because other jobs keep them busy.
+  Duration hold{};
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.
