@@ -129,7 +129,8 @@ std::vector<Row> large_message_rows() {
       simultaneous("star", kStar, 1.5),
       simultaneous("limit", star_with("faults: [{ link: bandwidth, agents: 'peer[0..29]', limit: 200Mbps }]"), 1.5),
       simultaneous("priority", star_with("messages: [{ when: { fields: { number: 2 } }, priority: 1 }]"), 1.5),
-      simultaneous("outage", star_with("outages: [{ host: host-7, at: 10100ms, until: 11s }]\nchecks: []"), 1.5),
+      // The outage loses packets too. Otherwise only one case would pay for the surveys of work that stays open.
+      simultaneous("outage", star_with("outages: [{ host: host-7, at: 10005ms, until: 11s }]\nchecks: []"), 1.5),
       simultaneous("regions", kRegions, 2.5),
       simultaneous("shared_hosts", kSharedHosts, 2.5),
       irregular("irregular", kStar, 2.5),
