@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/hash.hpp"
+#include "core/machine_fault.hpp"
 #include "core/text/join_text.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/shell_word.hpp"
@@ -400,6 +401,9 @@ class Exploration {
   /// Writes the scenario of an execution that crashed or did not end, and throws std::runtime_error.
   [[noreturn]] void report_crash(const std::string& cause, bool endless, const Value& document,
                                  const std::string& when = "before the search") const {
+    // A child passes on only the text of its exception. No schedule would reproduce a fault of the machine.
+    if (cause.starts_with(MachineFault("").what())) throw UserError(cause);
+
     const std::string out = final_name();
     write(out, document);
     std::string message = fmt::format("an execution {} {}: {}", endless ? "does not end," : "crashed", when, cause);

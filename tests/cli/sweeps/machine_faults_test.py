@@ -68,6 +68,23 @@ class MachineFaults(ApplicationTest):
         self.application("bytes(1 << 60)")
         self.assertIn("without a verdict: MemoryError", self.expect(USAGE, self.conclave("run", "run.yaml")).stderr)
 
+    def test_a_search_saves_no_counterexample_for_it(self):
+        self.application("""
+            import socket, sys
+            with socket.socket(type=socket.SOCK_DGRAM) as own:
+                own.bind(("", 9))
+                own.settimeout(1)
+                own.sendto(b"hello", (sys.argv[1], 9))
+                try:
+                    own.recv(5)
+                except TimeoutError:
+                    bytes(1 << 60)
+            """, options="arguments: ['{peers}']", count=2)
+        self.output()
+        done = self.conclave("explore", "run.yaml", "--schedules=200", "--out=found.yaml")
+        self.assertIn("without a verdict: MemoryError", self.expect(USAGE, done).stderr)
+        self.assertNotIn("found.yaml", self.files())
+
     def test_an_error_that_the_program_raises_itself_is_a_failure(self):
         self.application('import errno\nraise OSError(errno.ENOSPC, "simulated")')
         self.assertIn("simulated", self.expect(CHECK_FAILED, self.conclave("run", "run.yaml")).stdout)
