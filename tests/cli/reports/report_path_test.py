@@ -15,11 +15,12 @@ agents:
   - { group: client, count: 4, stack: [consensus_client], workload: { rate: 17/s, arrivals: poisson, duration: 3s, payload: 10kB } }
 """
 FAILED_CONTRACTS = """\
-seed: 52  # the last task is awarded to several contractors that crash
+seed: 17  # the last task is awarded to several contractors that crash
 platform: { star: { latency: 10ms } }
 agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 6, work: 500Mf } }, workload: { requests: 1 } }
-  - { group: member, count: 4, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: contractor } } }
+  - { group: member, count: 4, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: contractor } },
+      hierarchy_member: { all_cores: false } }
   - { group: contractor, count: 12, stack: [bidder] }
 faults:
   - { behaviour: crash, agents: "contractor[0..5]", at: 400ms }
