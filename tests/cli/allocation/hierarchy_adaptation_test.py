@@ -166,6 +166,13 @@ class Revisions(AdaptationTest):
         self.assertEqual((4, 0), (outcome["job_ends"]["completed"], outcome["elections"]))
         self.assertLess(outcome["hand_over"]["bytes"] / outcome["reorganisations"], members * 44 / 2)
 
+    def test_a_manager_that_follows_a_schedule_is_not_accused(self):
+        """Losses make tasks queue at their planned workers, while most others have none."""
+        jobs = owner({"tasks": 30, "layers": 3, "work": "200Mf"}, every="1s", requests=4, start="500ms")
+        document = scenario(200, {"scheduler": "heft"}, jobs, faults=[{"link": "loss", "probability": "1%"}],
+                            network={"transport": "tcp"}, stop_at="10s", platform={"regions": REGIONS}, checks=["role_holder"])
+        self.assertEqual([], self.outcome(document)["accusations"])
+
 
 class HungMembers(AdaptationTest):
     TEAMS = {"structure": "teams", "enforce_deadlines": True}

@@ -17,6 +17,12 @@ namespace {
 /// A simulation counts only if it changes a makespan by more than 1 / kSimulationResolution.
 constexpr std::int64_t kSimulationResolution = 20;
 
+/// A schedule cannot react to delays, so it must gain over 1%. The mere order of messages can gain less.
+bool is_worth_a_schedule(Duration planned, Duration online) {
+  constexpr std::int64_t kScheduleResolution = 100;
+  return online - planned > online / kScheduleResolution;
+}
+
 /// True if `fallback: manager` leaves all tasks of vacant roles to the root. A constrained task goes to any worker.
 bool root_does_fallback(const HierarchyJob& job, const std::vector<OrgNode>& nodes) {
   return std::ranges::all_of(nodes, [](const OrgNode& node) { return node.parent == 0; }) &&
@@ -105,7 +111,7 @@ std::vector<AgentId> Forecaster::preview_plan(const HierarchyJob& job, const std
   const auto makespan = [&](const std::vector<AgentId>& workers) {
     return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}).makespan;
   };
-  return !planned.empty() && makespan(planned) < makespan({}) ? planned : std::vector<AgentId>();
+  return !planned.empty() && is_worth_a_schedule(makespan(planned), makespan({})) ? planned : std::vector<AgentId>();
 }
 
 Duration Forecaster::handover_time(std::size_t members) const {
@@ -140,7 +146,7 @@ Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedu
   if (!plan.workers.empty() && plan.only_if_faster) {
     const PerformancePredicted online =
         written({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams, .hold = queue.hold});
-    if (online.makespan <= planned.makespan) return {online, std::move(queue), {}};
+    if (!is_worth_a_schedule(planned.makespan, online.makespan)) return {online, std::move(queue), {}};
   }
   return {planned, std::move(queue), plan.workers};
 }

@@ -30,7 +30,8 @@ const bool registered = SchedulerCatalog::add<AdaptiveScheduler>(
      .family = "hierarchy",
      .summary = "earliest finish time, or a HEFT schedule if that is predicted to be faster",
      .about = "This is the default. The root computes a HEFT schedule only if all estimates are exact, the job is "
-              "small enough and no other job is open. It takes the schedule's workers, but not its order.",
+              "small enough and no other job is open. It takes the schedule's workers, but not its order, if "
+              "that is predicted to gain over 1%.",
      .example = "hierarchy_member: { scheduler: { adaptive: { plan_up_to: 1000000 } } }"});
 
 }  // namespace

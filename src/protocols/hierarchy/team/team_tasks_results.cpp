@@ -42,11 +42,12 @@ bool TeamTasks::settle(const View& view, AgentId agent, const HierarchyResult& r
     estimates_.learn(view.now, result.worker, *given->order, result.elapsed, true);
   }
 
-  // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
+  // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism. Neither
+  // is a queue at the worker for which the task was planned.
   const auto last = finished_.find(result.worker);
   if (!deadlines_.has_seen_calls() && last != finished_.end() && given->since < last->second &&
       estimates_.workforce().cores(result.worker) == 1 && sender_.missing_bytes(*given->order, kNobody) <= kBulkBytes &&
-      !is_restricted(*given->order))
+      !is_restricted(*given->order) && result.worker != given->order->only)
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
 
