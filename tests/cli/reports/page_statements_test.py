@@ -186,8 +186,8 @@ class Panel(Traced):
         self.assertEqual(latencies.count(latencies[0]), len(self.rows("rounds")))
 
     def test_the_bars_name_their_period_and_their_units(self):
-        self.open_run(CRASH + "over_time: { every: 500ms, after: 4s }")
-        self.assertIn("The figure covers the whole run, including the warm-up.", self.text("figure:has(.parts)"))
+        self.open_run(CRASH + "over_time: { every: 500ms, after: 200ms }")
+        self.assertIn("The bars leave out the warm-up.", self.text("figure:has(.parts)"))
         self.assertRegex(self.text("figure:has(.parts)"), r"middle 10%\n50.01 ms\nmean\n(?s:.*)latency \[s\]")
 
 
