@@ -131,6 +131,25 @@ class Kitchen(conclave.Agent):
         self.set_timer("round", 1)
 '''
 
+CHORES = '''\
+import asyncio
+
+import conclave
+
+
+@conclave.protocol("chores")
+class Chores(conclave.Agent):
+    """Does one unit of each kind of work."""
+
+    kinds: int = conclave.option(1, "number of kinds")
+
+    async def on_start(self):
+        for kind in "abcdefghijklmnopqrst"[:self.kinds]:
+            self.emit(conclave.WorkUnitStarted(kind=kind, number=1))
+            await asyncio.sleep(0.01)
+            self.emit(conclave.WorkUnitEnded(kind=kind, number=1))
+'''
+
 READS = '''\
 import conclave
 
@@ -529,9 +548,13 @@ class Determinism(WaitsTest):
         self.assertIsNone(self.report(document)["work_timing"]["messages"]["waits"])
 
     def test_a_crowded_summary_has_the_row_on_request(self):
-        command = "run", PROJECT / "scenarios/gallery/giving_up.yaml"
-        self.assertNotIn("\n    waits  ", self.expect(OK, self.conclave(*command)).stdout)
-        self.assertIn("\n    waits  ", self.expect(OK, self.conclave(*command, "--waits")).stdout)
+        """Each kind of work adds a line, until the summary fits only without the row."""
+        self.write("chores.py", CHORES)
+        documents = ({"python": ["chores.py"], "stop_at": "1s", "agents": [
+            {"group": "home", "stack": ["chores"], "chores": {"kinds": kinds}}]} for kinds in range(8, 20))
+        crowded = next((each for each in documents if "\n    waits  " not in self.summary(each)), None)
+        self.assertIsNotNone(crowded)
+        self.assertIn("\n    waits  ", self.summary(crowded, "--waits"))
 
 
 class Expectations(WaitsTest):

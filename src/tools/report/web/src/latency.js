@@ -3,7 +3,7 @@ import { curve } from "./curve.js";
 import { listed } from "./cut.js";
 import { elementOf, folded, h, isNarrow, section } from "./dom.js";
 import { figure, figureNotes } from "./figure.js";
-import { PARTS, barRows, totalOf } from "./figure/latency_parts.js";
+import { PARTS, barRows, currentPartKey, totalOf } from "./figure/latency_parts.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
 import { overlaid, unfinishedText } from "./plots.js";
@@ -19,8 +19,7 @@ export function waitsOf({ verdict }, kind) {
   const stored = verdict.work_timing?.[kind]?.waits;
   if (!stored?.mean_ns) return null;
 
-  // The results of the releases up to 0.15.0 have another key for `waiting`.
-  const current = ([, key]) => [key, { waiting: stored[key].later_work, ...stored[key] }];
+  const current = ([, key]) => [key, Object.fromEntries(Object.entries(stored[key]).map(([part, time]) => [currentPartKey(part), time]))];
   const waits = { ...stored, ...Object.fromEntries(UNIT_GROUPS.map(current)) };
   return totalOf(waits.mean_ns) > 0 ? waits : null;
 }

@@ -10,6 +10,9 @@ export const PARTS = [
   ["computation", 8], ["transfer", 5], ["disk", 4], ["execution", 12], ["timer", 1], ["waiting", 3], ["earlier_work", 6],
 ].map(([key, colour]) => ({ key, colour, name: key.replace("_", " ") }));
 
+/** The results and sweeps of the releases up to 0.15.0 have another key for `waiting`. */
+export const currentPartKey = (stored) => (stored === "later_work" ? "waiting" : stored);
+
 const [BAR, GAP] = [22, 8];
 const LABELS_SHARE_MAX = 0.35; // of the width
 const VISIBLE_SHARE_LEAST = 0.001; // of the longest bar; a smaller part needs no entry in the legend

@@ -2,7 +2,7 @@
 import { cut } from "../cut.js";
 import { counted } from "../units.js";
 import { estimateOf, markLegend, unmarkedNote, withMarks } from "./estimates.js";
-import { PARTS } from "./latency_parts.js";
+import { PARTS, currentPartKey } from "./latency_parts.js";
 import { parameterColumns, pointName, varyingAmong } from "./lines.js";
 
 const BARS_MAX = 60;
@@ -13,7 +13,7 @@ export function barView(sweep, { stack, points, title, columns, marks: keys, omi
   const rows = points.map((point) => {
     const { size, marks } = estimateOf(stack.parts[0].estimates[point], stack.factor);
     const parts = {};
-    if (size > 0) for (const { part, estimates } of stack.parts) parts[part] = estimates[point][1] / stack.factor;
+    if (size > 0) for (const { part, estimates } of stack.parts) parts[currentPartKey(part)] = estimates[point][1] / stack.factor;
     return { point, parts, size, marks };
   });
   const table = { rows, columns: [
