@@ -131,16 +131,12 @@ std::vector<Row> large_message_rows() {
       simultaneous("priority", star_with("messages: [{ when: { fields: { number: 2 } }, priority: 1 }]"), 1.5),
       // The outage loses packets too. Otherwise only one case would pay for the surveys of work that stays open.
       simultaneous("outage", star_with("outages: [{ host: host-7, at: 10005ms, until: 11s }]\nchecks: []"), 1.5),
-      simultaneous("regions", kRegions, 2.5),
-      simultaneous("shared_hosts", kSharedHosts, 2.5),
-      irregular("irregular", kStar, 2.5),
-      irregular("irregular_shared_hosts", kSharedHosts, 5),
+      simultaneous("regions", kRegions, 2.5), simultaneous("shared_hosts", kSharedHosts, 2.5),
+      irregular("irregular", kStar, 2.5), irregular("irregular_shared_hosts", kSharedHosts, 5),
       against_packets("gossipsub: 1000 peers, 128 kB", "platform: { star: { latency: 10ms, bandwidth: 100Mbps } }\n",
                       gossip("128kB"), gossip("1kB"), 3),
       against_packets("reliable: 1000 peers, 10 kB", kStar, reliable_unicasts("10kB"), reliable_unicasts("1kB"), 1.8),
-      cbba_row(),
-      flows_row(),
-      priority_of_votes_row()};
+      cbba_row(), flows_row(), priority_of_votes_row()};
 }
 
 }  // namespace conclave::bench

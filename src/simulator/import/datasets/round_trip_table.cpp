@@ -252,12 +252,12 @@ class RoundTripReader {
   RoundTripTable out_;
   SheetNumbers numbers_;
   const SheetMatrix matrix_;
-  std::vector<std::size_t> columns_;  ///< the column of each region
-  std::vector<std::string> units_;    ///< the unit of each region's column
-  std::vector<std::string> labels_;   ///< the label of each row; empty if the table has none
+  std::vector<std::size_t> columns_;            ///< the column of each region
+  std::vector<std::string> units_;              ///< the unit of each region's column
+  std::vector<std::string> labels_;             ///< the label of each row; empty if the table has none
   std::map<std::string, std::size_t> regions_;  ///< the position of each region, by its label_key()
-  bool by_position_ = false;              ///< row i is region i, whatever its label
-  std::vector<std::vector<Time>> times_;  ///< the times as [from][to], only as long as the rows of the table
+  bool by_position_ = false;                    ///< row i is region i, whatever its label
+  std::vector<std::vector<Time>> times_;        ///< the times as [from][to], only as long as the rows of the table
   std::set<std::string_view> warned_;
 };
 

@@ -60,8 +60,8 @@ class SweepRunner {
       keep_busy();
       if (interrupt_asked || (workers_.idle() && held_.empty())) break;
       const std::vector<Workers::Ended> ended = workers_.wait();
-      if (interrupt_asked) break;            // The signal may also have reached the programs of these runs.
-      keep_busy();                           // results are read and stored while the next runs are under way
+      if (interrupt_asked) break;  // The signal may also have reached the programs of these runs.
+      keep_busy();                 // results are read and stored while the next runs are under way
       for (const Workers::Ended& each : ended) take(each);
       settle_doubtful_runs();
       held_.release(Clock::now(), batch_);
