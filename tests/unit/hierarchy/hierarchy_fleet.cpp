@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "protocols/hierarchy/forecast/fleet.hpp"
-#include "protocols/hierarchy/forecast/open_work.hpp"
+#include "protocols/hierarchy/forecast/open_task_sums.hpp"
 
 using namespace conclave;
 
@@ -46,7 +46,7 @@ TEST_CASE("fleet: a part has its workers, the strongest, the fastest and their m
 }
 
 TEST_CASE("open work: a job waits for the unassigned tasks of at least its priority") {
-  OpenWork work;
+  OpenTaskSums work;
   work.begin(1, 30);
   work.begin(2, 5);
   work.add({1, 0}, {{0, 0}, 10, 1});

@@ -16,7 +16,7 @@
 
 #include "protocols/hierarchy/forecast/fleet.hpp"
 #include "protocols/hierarchy/forecast/job_backlog.hpp"
-#include "protocols/hierarchy/forecast/open_work.hpp"
+#include "protocols/hierarchy/forecast/open_task_sums.hpp"
 #include "protocols/hierarchy/forecast/stream_forecast.hpp"
 #include "protocols/hierarchy/forecast/tree_simulation.hpp"
 #include "protocols/hierarchy/root/detail/job_table.hpp"
@@ -65,7 +65,7 @@ class Forecaster {
   void note_settled(const TaskLedger& ledger, const TaskLedger::Settled& settled);
   void forget(std::uint64_t job);
   void forget_all_jobs();
-  double open_flops() const { return open_work_.flops(); }
+  double open_flops() const { return open_tasks_.flops(); }
   /// True if an organisation of so many workers, with the begun jobs, is too large to be visited for each new job.
   bool is_large(std::size_t workers) const;
 
@@ -149,7 +149,7 @@ class Forecaster {
   MemberNetwork network_;
   StreamForecast stream_;
   JobBacklog backlog_;
-  OpenWork open_work_;
+  OpenTaskSums open_tasks_;
   Scheduler* previewed_scheduler_ = nullptr;
 };
 

@@ -129,7 +129,7 @@ void Forecaster::add_to_backlog(const TaskLedger& ledger) {
     size += static_cast<double>(task.flops) + static_cast<double>(task.bytes);
   backlog_.begin(ledger.job().job, size);
 
-  open_work_.begin(ledger.job().job, queued_work(ledger).chain_flops);
+  open_tasks_.begin(ledger.job().job, queued_work(ledger).chain_flops);
   for (std::uint32_t task = 0; task < ledger.offered()->tasks.size(); task++) note_open_task(ledger, task);
 }
 

@@ -39,7 +39,7 @@ Forecaster::Sight Forecaster::look_at(const HierarchyJob& job, const Fleet& flee
     for (const auto& [name, given] : sight.progress) backlog_.note_started(name.job);
     if (jobs_.begun() > 0) sight.backlog = backlog_before(job, sight.nodes(), sight.progress);
   } else {
-    sight.unassigned = open_work_.unassigned(lowest_priority(job), team.subordinates().assigned_work());
+    sight.unassigned = open_tasks_.unassigned(lowest_priority(job), team.subordinates().assigned_work());
     sight.backlog = summed_backlog(sight, team.estimates().workforce(), now);
   }
 
@@ -50,7 +50,7 @@ Forecaster::Sight Forecaster::look_at(const HierarchyJob& job, const Fleet& flee
 
 /// While unassigned tasks wait for their predecessors, the workers are free for other jobs.
 std::map<AgentId, Duration> Forecaster::summed_backlog(const Sight& sight, const Workforce& workforce, Time now) const {
-  const double chain_s = open_work_.longest_chain_flops() / sight.fleet.top_speed();
+  const double chain_s = open_tasks_.longest_chain_flops() / sight.fleet.top_speed();
 
   std::map<AgentId, Duration> all;
   for (const OrgNode& node : sight.nodes()) {
@@ -69,24 +69,24 @@ std::map<AgentId, Duration> Forecaster::summed_backlog(const Sight& sight, const
 
 void Forecaster::note_open_task(const TaskLedger& ledger, std::uint32_t number) {
   const JobTask& task = ledger.job().tasks[number];
-  open_work_.add({ledger.job().job, number},
-                 {{details_of(task).priority, task.kind}, task.flops, jobs_.result_bytes(ledger, number)});
+  open_tasks_.add({ledger.job().job, number},
+                  {{details_of(task).priority, task.kind}, task.flops, jobs_.result_bytes(ledger, number)});
 }
 
 void Forecaster::note_settled(const TaskLedger& ledger, const TaskLedger::Settled& settled) {
   backlog_.note_started(ledger.job().job);
-  open_work_.remove({ledger.job().job, settled.task});
+  open_tasks_.remove({ledger.job().job, settled.task});
   for (const std::uint32_t created : settled.created) note_open_task(ledger, created);
 }
 
 void Forecaster::forget(std::uint64_t job) {
   backlog_.end(job);
-  open_work_.end(job);
+  open_tasks_.end(job);
 }
 
 void Forecaster::forget_all_jobs() {
   backlog_ = {};
-  open_work_ = {};
+  open_tasks_ = {};
 }
 
 }  // namespace conclave

@@ -224,8 +224,10 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
 
-  if (const auto* notice = message.body->as<HierarchyRestart>())
-    return options_.elastic ? on_pool_restart(view, from, *notice, out) : on_restart(view, from, *notice, out);
+  if (const auto* notice = message.body->as<HierarchyRestart>()) {
+    if (options_.elastic) return on_pool_restart(view, from, *notice, out);
+    return on_restart(view, from, *notice, out);
+  }
   if (const auto* profile = message.body->as<HierarchyProfile>(); profile && profile->restarted && rooted())
     on_restarted_member(view, from, *profile->restarted, out);
   if (elector_) elector_->on_message(view, message, out);

@@ -86,7 +86,8 @@ class Tidier {
 
     if (name == "prop" && name_of(element.parent()) == "config") {
       const bool kept = keep_(id);
-      if (seen_settings_.insert(id).second) (kept ? out_.settings : settings_).push_back(id);
+      std::vector<std::string>& settings = kept ? out_.settings : settings_;
+      if (seen_settings_.insert(id).second) settings.push_back(id);
       if (kept) out_.setting_values[id] = value_of(element, "value");
       return kept;
     }

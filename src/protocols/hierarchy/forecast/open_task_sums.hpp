@@ -11,7 +11,7 @@
 namespace conclave {
 
 /// Invariant: the sums are those of the tasks of all jobs.
-class OpenWork {
+class OpenTaskSums {
  public:
   /// `chain_flops` is the work of the longest chain for which one of the job's tasks waits. Requires a new job.
   void begin(std::uint64_t job, double chain_flops);

@@ -1,4 +1,4 @@
-#include "protocols/hierarchy/forecast/open_work.hpp"
+#include "protocols/hierarchy/forecast/open_task_sums.hpp"
 
 #include <algorithm>
 
@@ -6,29 +6,29 @@
 
 namespace conclave {
 
-void OpenWork::begin(std::uint64_t job, double chain_flops) {
+void OpenTaskSums::begin(std::uint64_t job, double chain_flops) {
   CONCLAVE_ASSERT(!chain_of_job_.contains(job));
   chain_of_job_[job] = chain_flops;
   chains_.insert(chain_flops);
 }
 
-void OpenWork::add(TaskName name, const WorkSums::Task& task) {
+void OpenTaskSums::add(TaskName name, const WorkSums::Task& task) {
   CONCLAVE_ASSERT(chain_of_job_.contains(name.job) && !tasks_.contains(name));
   tasks_.emplace(name, task);
   sums_.count(task, 1);
 }
 
-void OpenWork::remove(TaskName name) {
+void OpenTaskSums::remove(TaskName name) {
   if (const auto task = tasks_.extract(name); !task.empty()) sums_.count(task.mapped(), -1);
 }
 
-void OpenWork::end(std::uint64_t job) {
+void OpenTaskSums::end(std::uint64_t job) {
   if (const auto chain = chain_of_job_.extract(job); !chain.empty()) chains_.erase(chains_.find(chain.mapped()));
   for (auto task = tasks_.lower_bound({job, 0}); task != tasks_.end() && task->first.job == job;)
     remove((task++)->first);
 }
 
-TaskTotals OpenWork::unassigned(std::uint32_t priority, const WorkSums& assigned) const {
+TaskTotals OpenTaskSums::unassigned(std::uint32_t priority, const WorkSums& assigned) const {
   TaskTotals totals;
   for (auto open = sums_.all().lower_bound({priority, 0}); open != sums_.all().end(); ++open) {
     // Speculative copies can make the assigned work exceed the open work.
@@ -42,7 +42,7 @@ TaskTotals OpenWork::unassigned(std::uint32_t priority, const WorkSums& assigned
   return totals;
 }
 
-double OpenWork::flops() const {
+double OpenTaskSums::flops() const {
   double total = 0;
   for (const auto& [of_class, sum] : sums_.all()) total += sum.flops;
   return total;
