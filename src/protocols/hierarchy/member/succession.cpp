@@ -95,6 +95,7 @@ void Succession::settled(Outbox& out) {
   if (!calling_) return;
   calling_ = false;
   token_.reset(), token_to_.reset();
+  skipped_.clear();
   grants_.clear();
   out.cancel_timer(timer(kAnswer));
   out.cancel_timer(timer(kRetry));
