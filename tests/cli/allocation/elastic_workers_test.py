@@ -130,7 +130,7 @@ class ElasticWorkers(AllocationTest):
                 report = self.run_document(short_hierarchy(5, elastic(0, 30, 60), {"tasks": 4, "work": "100Gf"}, {"requests": 1},
                                                            faults=[fault]))
                 self.assertAlmostEqual(seconds, latency_s(report), delta=0.5)
-                self.assertEqual(5, report["outcome"]["hierarchy"]["elastic"]["starts"])
+                self.assertEqual(5, report["outcome"]["hierarchy"]["pool"]["starts"])
 
     def test_the_root_waits_for_its_only_worker(self):
         fault = {"behaviour": "crash_recover", "agents": "member[1]", "at": "4s", "lasts": "20s"}

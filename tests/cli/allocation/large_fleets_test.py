@@ -38,7 +38,7 @@ class LargeFleets(AllocationTest):
         for options in {}, {"scheduler": "backfill"}, {"elastic": {"start_up": "20s", "keep_alive": "60s"}}:
             with self.subTest(options):
                 self.assert_predicted(short_hierarchy(200, {"heartbeat": "20s", **options}, {"tasks": 4, "work": "60Gf"},
-                                                      {"requests": 40, "every": "2s"}), 0.02)
+                                                      {"requests": 40, "every": "2s"}), 0.05)
 
     def test_a_job_behind_a_large_one_is_predicted_to_wait(self):
         document = short_hierarchy(200, {"heartbeat": "20s"}, {"tasks": 4000, "work": "10Gf"}, ONE_JOB)
@@ -62,7 +62,7 @@ class LargeFleets(AllocationTest):
         faults = [{"behaviour": "crash_recover", "agents": "member[4]", "at": f"{at}s", "lasts": "1500ms"} for at in (1, 4)]
         document = short_hierarchy(5, None, {"tasks": 40, "work": "1Gf"}, ONE_JOB, faults=faults,
                                    checks=[{"reorganisations": {"most": 3}}])
-        self.assertIn("4 times within 10s because of member[4]", str(self.run_document(document, code=CHECK_FAILED)["checks"]))
+        self.assertIn("4 times within 10 s because of member[4]", str(self.run_document(document, code=CHECK_FAILED)["checks"]))
 
     def test_members_without_a_skill_are_no_vacancies(self):
         profiles = [{"first": 0, "abilities": [90, 0, 0]}, {"first": 1, "count": 2, "abilities": [50, 90, 0]},

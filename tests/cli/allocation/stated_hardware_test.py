@@ -6,6 +6,14 @@ import yaml
 from allocation_support import AllocationTest, latency_s, short_hierarchy
 
 
+UNEVEN_LINKS = """<?xml version='1.0'?>
+<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+<platform version="4.1"><zone id="all" routing="Cluster">%s</zone></platform>
+""" % "".join(f"""<host id="h{rank}" speed="{1010 - rank}Mf"/><link id="l{rank}" bandwidth="{bandwidth}" latency="1ms"/>"""
+              f"""<host_link id="h{rank}" up="l{rank}" down="l{rank}"/>"""
+              for rank, bandwidth in enumerate(("1Gbps", "10Mbps", "1Gbps", "1Gbps")))
+
+
 def one_job(members, job, options=None, **star):
     return short_hierarchy(members, options, job, {"requests": 1}, platform={"star": star})
 
@@ -44,10 +52,12 @@ class StatedHardware(AllocationTest):
                 ("memory", None, {"profiles": [{"first": 1, "memory": "8GB"}]}, {}),
                 ("workers", table, None, {}),
                 ("handling", None, None, {"processors": "shared"}),
-                ("links", None, None, {"faults": [{"link": "bandwidth", "agents": "member[1]", "rate": "10Mbps"}]})):
+                ("links", None, None, {"platform": {"file": str(self.write("links.xml", UNEVEN_LINKS))}})):
             with self.subTest(name):
                 document = {**one_job(3, job or {"tasks": 2}, options), **sections}
-                document["agents"][0].update(host_speed=["1010Mf", "1Gf", "1Gf"], handling="10us")
+                document["agents"][0]["handling"] = "10us"
+                if name != "links":
+                    document["agents"][0]["host_speed"] = ["1010Mf", "1Gf", "1Gf"]
                 self.assertEqual("member[0]", root(self.run_document(document)))
 
     def test_a_first_root_of_a_higher_rank_is_replaced(self):

@@ -67,10 +67,9 @@ class EarlyEnd(CliTest):
         self.assertGreater(self.ends_at(raft(faults=[{"link": "loss", "probability": "1%"}], heal_at="30s")), 40)
 
     def test_a_failure_after_the_last_job_stays_one(self):
-        """The crashes are detected after 20 s without an event."""
+        """The crash is detected after 20 s without an event, and the return is the second change."""
         slow = hierarchy({"structure": "tree", "span": 2, "timeout": "20s", "lease": "25s"}, count=7,
-                         faults=[{"behaviour": "crash", "agents": f"member[{rank}]", "at": at}
-                                 for rank, at in ((3, "30s"), (1, "31s"))])
+                         faults=[{"behaviour": "crash_recover", "agents": "member[6]", "at": "30s", "lasts": "25s"}])
         self.assertGreater(self.ends_at({**slow, "checks": [{"reorganisations": {"most": 1}}]}, code=CHECK_FAILED), 51)
 
     def test_these_runs_last_until_stop_at(self):

@@ -25,9 +25,16 @@ auto stated_profile(const MemberOptions& options, std::uint32_t rank) {
 /// What decides how fast a member can serve as the root: its links, and its time for an input.
 auto capacity_to_lead(const Deployment& deployment, AgentId member, AgentRange electors) {
   const AgentsEstimate own = deployment.estimate.of({member, 1});
-  const PathEstimate path = deployment.estimate.between({member, 1}, electors);
-  return std::tuple(own.bandwidth.bits_per_second, own.download.bits_per_second, own.handling, own.verify, path.worst,
-                    path.typical);
+
+  // The last member shows a difference between the links of two electors, whose route to each other has both.
+  std::vector<Duration> latencies;
+  for (const AgentId other : electors)
+    if (other != member) latencies.push_back(deployment.estimate.latency(member, other));
+  std::ranges::sort(latencies);
+  const AgentRange group = deployment.group.agents;
+  if (group.count > electors.count) latencies.push_back(deployment.estimate.latency(member, group[group.count - 1]));
+
+  return std::tuple(own.bandwidth.bits_per_second, own.download.bits_per_second, own.handling, own.verify, latencies);
 }
 
 /// True if a table of times has a column for an elector.

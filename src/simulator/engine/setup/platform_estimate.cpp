@@ -163,20 +163,37 @@ std::vector<const Group*> PlatformEstimate::groups_naming(const Roster& roster, 
 }
 
 AgentsEstimate PlatformEstimate::of(AgentRange agents) const {
+  AgentsEstimate costs = of_groups(agents);
+  if (agents.count != 1 || index(agents.first) >= placed_.size()) return costs;
+
+  // A single agent has its own host and link, and not the extremes of its group.
+  const std::scoped_lock lock(mutex_);
+  const GroupSpan span = span_of(agents);
+  const std::uint32_t host = placed_[index(agents.first)];
+  AgentsEstimate own;
+  add_costs(deployment_.groups[span.first], host, own);
+  costs.speed = own.speed;
+  costs.host_cores = own.host_cores;
+  costs.handling = own.handling;
+  costs.sign = own.sign;
+  costs.verify = own.verify;
+
+  const Bandwidth limit = summary(span).limit;
+  costs.bandwidth = narrower(bandwidth_at(access_rate(host)), limit);
+  costs.download = own.download == Bandwidth{0} ? own.download : narrower(own.download, limit);
+  if (costs.download == costs.bandwidth) costs.download = {0};
+  return costs;
+}
+
+AgentsEstimate PlatformEstimate::of_groups(AgentRange agents) const {
   const std::scoped_lock lock(mutex_);
   AgentsEstimate costs = summary(span_of(agents)).costs;
   costs.count = agents.count;
-  // A single agent has the speed and the cores of its own host, and not the extremes of its group.
-  if (agents.count == 1 && index(agents.first) < placed_.size()) {
-    const Host& own = hosts_[placed_[index(agents.first)]];
-    costs.speed = {static_cast<std::uint64_t>(own.speed)};
-    costs.host_cores = own.cores;
-  }
   return costs;
 }
 
 PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers) const {
-  PathEstimate path{.senders = of(senders), .receivers = of(receivers)};
+  PathEstimate path{.senders = of_groups(senders), .receivers = of_groups(receivers)};
   const std::scoped_lock lock(mutex_);
   const Delays& out = delays(span_of(senders), span_of(receivers));
   const Delays& back = delays(span_of(receivers), span_of(senders));
@@ -301,6 +318,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
     }
   }
 
+  made.limit = limit;
   made.costs.bandwidth = narrower(made.costs.bandwidth, limit);
   if (made.costs.download != Bandwidth{0}) made.costs.download = narrower(made.costs.download, limit);
   if (made.costs.download == made.costs.bandwidth) made.costs.download = {0};

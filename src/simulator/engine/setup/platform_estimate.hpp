@@ -75,6 +75,8 @@ class PlatformEstimate final : public NetworkEstimate {
     std::vector<ZoneShare> zones;
     /// The hosts of the span that have a declared loopback.
     std::set<std::uint32_t> looped_hosts;
+    /// The bandwidth that permanent limits and other shards leave to each agent. 0 means unlimited.
+    Bandwidth limit{0};
   };
   struct Delays {
     Duration worst{};
@@ -96,6 +98,8 @@ class PlatformEstimate final : public NetworkEstimate {
   Duration loopback_latency(std::uint32_t host) const;
   double segment_loss(AgentRange senders, AgentRange receivers) const;
   // These methods require the lock.
+  /// The extremes of the groups to which the agents belong.
+  AgentsEstimate of_groups(AgentRange agents) const;
   const Summary& summary(GroupSpan span) const;
   const Delays& delays(GroupSpan from, GroupSpan to) const;
   void add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const;
