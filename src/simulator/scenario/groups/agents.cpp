@@ -94,7 +94,7 @@ std::string place_of_component(const ComponentInfo& component) {
 /// Returns a line for a scenario whose Python files may define the name without registering it, or else nothing.
 std::string unregistered_hint(const std::string& name, const Draft& draft) {
   const auto is_own = [](const ComponentInfo& each) {
-    return !each.built_in && (each.kind == ProtocolKind::kName || each.kind == LayerKind::kName);
+    return !each.built_in && (ProtocolCatalog::has(each.name) || LayerCatalog::has(each.name));
   };
   if (!draft.document.find("python") || std::ranges::any_of(all_components(), is_own)) return {};
   return fmt::format("the files of `python` register no protocol; write `@conclave.protocol(\"{}\")` above its class\n",
@@ -115,8 +115,11 @@ void report_misfit(const std::string& name, Location at, bool last, Draft& draft
     return diagnostics.error(at, fmt::format("`{}` is a family, not a protocol or layer", name),
                              fmt::format("{}`conclave new scenario {}` writes a scenario with the groups that it needs",
                                          unregistered, name));
+
+  // The list also has the components of other scenarios of this process, which their catalogs have withdrawn.
   for (const ComponentInfo& other : all_components())
-    if (other.name == name && other.kind != OutcomeKind::kName)
+    if (other.name == name && other.kind != OutcomeKind::kName &&
+        (other.built_in || (other.kind == BehaviourKind::kName && BehaviourCatalog::has(name))))
       return diagnostics.error(at, fmt::format("`{}` is a {}", name, other.kind),
                                unregistered + place_of_component(other));
 
