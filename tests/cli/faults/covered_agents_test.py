@@ -182,7 +182,7 @@ class LeftOutWork(ScopeTest):
                              "behaviour: crash, agents: 'replica[3]', at: 0s")
         printed = self.expect(OK, self.conclave("run", file, "--strict", "--trace", "--out", "out")).stdout
         events = map(json.loads, (self.folder / "out/trace.jsonl").read_text().splitlines()[1:])
-        self.assertIn(f"({sum(each['event'] == 'delivered' and each['agent'] == 3 for each in events)} ignored by crashed", printed)
+        self.assertIn(f"({sum(each['event'] == 'delivered' and each['agent'] == 3 for each in events)} unread after a", printed)
         unsettled = json.loads((self.folder / "out/outcome.json").read_text())["delivery"]["unsettled"]
         self.assertIn(f"not counted: {unsettled} whose sender or receiver was down", printed)
 

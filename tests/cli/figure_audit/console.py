@@ -80,7 +80,7 @@ PHRASES = {
     "voting": ("<decided> of <polls> polls?", "<unanimous> unanimous, <> of them wrong",  # likewise
                "agreed on <agreed_by_replicas> results?, <> of them wrong"),
     "network": ("<sent> messages? sent", "<duplicated> duplicates?", "<delivered> delivered", "<dropped> dropped",
-                "<to_crashed> ignored by crashed", "<in_flight> in flight", "· <bytes>(?= ·|$)",
+                "<to_crashed> unread after a crash", "<in_flight> in flight", "· <bytes>(?= ·|$)",
                 "mean queueing delay [^·]*", "<> utilised"),  # the trace has no queues
 }
 # Rows that restate the scenario, or measure what is no event.

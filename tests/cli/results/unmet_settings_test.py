@@ -44,7 +44,7 @@ class UnmetSettings(CliTest):
         self.assertIn("sets how many are used", self.summary(PEERS.replace("dependencies", "none, " * 8 + "partial")))
         for order in ("dependencies", "partial", "dag"):
             summary = self.summary(PEERS.replace("50%", "50%, pattern: all").replace("dependencies", order))
-            self.assertIn("dependency_order", summary)
+            self.assertRegex(self.conclave("run", "s.yaml", "--no-trace", "--verbose").stdout, "✔ dependency_order")
             self.assertNotRegex(summary, "untested|pattern")
 
 

@@ -58,7 +58,7 @@ class ShippedSummaries(unittest.TestCase):
         def check(summary, report):
             for kind, work in report["work"].items():
                 (row,) = re.findall(rf"^    {kind.replace('_', ' ')}  +(\d+) of (\d+)(?:  .*)?\n( {{8}}.*)?", summary, re.MULTILINE)
-                ended = re.findall(r"(\d+) (?:failed|cancelled|expired|refused|open)", row[2])
+                ended = re.findall(r"(\d+) (?:failed|cancelled|expired|refused|open|lost)", row[2])
                 completed, offered, *rest = map(int, (*row[:2], *ended))
                 self.assertEqual((work["completed"], work["offered"]), (completed, offered))
                 self.assertEqual(offered, completed + sum(rest))

@@ -129,8 +129,7 @@ SummaryFigures network_figures(const Report& report, const Placement& placement,
     counts += fmt::format(" ({} by agents to themselves)", metrics.messages_to_self);
   if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
   counts += fmt::format(": {} delivered", metrics.messages_delivered);
-  if (metrics.messages_to_crashed > 0)
-    counts += fmt::format(" ({} ignored by crashed agents)", metrics.messages_to_crashed);
+  if (metrics.messages_to_crashed > 0) counts += fmt::format(" ({} unread after a crash)", metrics.messages_to_crashed);
   if (metrics.dropped() > 0) counts += fmt::format(", {} dropped", metrics.dropped());
   if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
