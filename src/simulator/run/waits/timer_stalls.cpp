@@ -32,12 +32,21 @@ std::vector<Time> returns_of_agents(const RunFacts& facts) {
   return returns;
 }
 
-/// Returns the timer whose cost the segment can be, or kNoTimer. A timeout that repeats is `waiting`, but each expiry
-/// is its cost if the agent that it watches is stopped.
-std::uint32_t costing_timer(const RunPaths& paths, const PathSegment& segment) {
+/// A timeout that repeats is `waiting`. Returns those of a path that a stopped agent has let expire at least once.
+std::vector<std::uint32_t> timeouts_of_stopped_agents(const RunPaths& paths, std::span<const PathSegment> segments) {
+  std::vector<std::uint32_t> timeouts;
+  for (const PathSegment& segment : segments)
+    if (segment.running != kNoTimer && segment.beside.agent != kNobody && !paths.timer(segment.running).retransmits &&
+        std::ranges::count(timeouts, segment.running) == 0)
+      timeouts.push_back(segment.running);
+  return timeouts;
+}
+
+/// Returns the timer whose cost the segment can be, or kNoTimer. `timeouts` also count during `waiting`.
+std::uint32_t costing_timer(const RunPaths& paths, const PathSegment& segment,
+                            std::span<const std::uint32_t> timeouts) {
   std::uint32_t timer = segment.part == WaitPart::timer ? segment.timer : kNoTimer;
-  if (segment.running != kNoTimer && segment.beside.agent != kNobody && !paths.timer(segment.running).retransmits)
-    timer = segment.running;
+  if (std::ranges::count(timeouts, segment.running) > 0) timer = segment.running;
 
   const bool is_after_fault = segment.until > paths.first_fault() && segment.beside.what != Circumstance::What::cut;
   return timer != kNoTimer && is_after_fault && !paths.timer(timer).option.empty() ? timer : kNoTimer;
@@ -61,8 +70,9 @@ bool is_cost_of_absent_leaders(const TimerStalls& found, const NetworkEstimate& 
 
 void TimerStallCounter::add_path(const EndedUnit& unit, std::span<const PathSegment> segments) {
   latency_s_ += seconds(unit.latency());
+  const std::vector<std::uint32_t> timeouts = timeouts_of_stopped_agents(paths_, segments);
   for (const PathSegment& segment : segments) {
-    const std::uint32_t timer = costing_timer(paths_, segment);
+    const std::uint32_t timer = costing_timer(paths_, segment, timeouts);
     if (timer == kNoTimer) continue;
     if (is_open_at_return(unit)) return;
 
