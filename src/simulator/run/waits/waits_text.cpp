@@ -168,6 +168,14 @@ std::string while_clause(const WaitShare& share) {
   return share.circumstance.empty() ? "" : ", while " + share.circumstance;
 }
 
+/// Returns the words after "more". Those of a stage are long, so they are not repeated from the `first` share.
+std::string excess_words(const WaitShare& excess, const WaitShare& first) {
+  const auto part = static_cast<WaitPart>(excess.part);
+  if (is_told_by_stage(part) && excess.part == first.part && excess.name == first.name)
+    return fmt::format("of that {}", kPartWords[excess.part].noun);
+  return part == WaitPart::waiting ? excess.noun() : "for " + excess.noun();
+}
+
 std::string sample_remark(const WaitsObject& waits) {
   const auto walked = waits.at("walked").get<std::uint64_t>(), units = waits.at("units").get<std::uint64_t>();
   return walked < units ? fmt::format(" (from a sample of {} of {})", walked, units) : "";
@@ -194,8 +202,8 @@ std::vector<std::string> waits_lines(const nlohmann::ordered_json& waits) {
   if (!has_tail) return lines;
 
   const WaitShare excess = largest_shares(waits, {"slowest_ns", "median_ns"}, 1).front();
-  lines.push_back(
-      fmt::format("slowest 5%: {} more for {}{}", rounded(excess.time), excess.noun(), while_clause(excess)));
+  lines.push_back(fmt::format("slowest 5%: {} more {}{}", rounded(excess.time), excess_words(excess, shares.front()),
+                              while_clause(excess)));
   return lines;
 }
 
