@@ -14,7 +14,7 @@ agents:
     count: 7
     stack: [exactly_once, fifo, witness, committed, auctioned, hierarchy_member]
     exactly_once: { timeout: 10ms }
-    hierarchy_member: { span: 2, task_timeout: 2s }
+    hierarchy_member: { span: 2, task_timeout: 2s, all_cores: false }  # one sale at a time
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor
