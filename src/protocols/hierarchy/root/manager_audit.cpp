@@ -33,6 +33,12 @@ std::optional<MemberAccusation> ManagerAudit::review_loss(AgentId gone, AgentId 
 
 void ManagerAudit::query_idle_workers(const View& view, TaskName last, const WorkCounts& counts, Outbox& out) {
   CONCLAVE_ASSERT(is_root());
+
+  // The search visits every place, so a large group spreads its cost over several jobs. The gaps grow from one job.
+  constexpr std::size_t kPlacesPerJob = 32;
+  if (++jobs_closed_ < next_query_) return;
+  next_query_ = jobs_closed_ + std::min(jobs_closed_, place_.nodes().size() / kPlacesPerJob);
+
   confirmed_idle_.clear();
   queried_after_ = last;
   for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), counts.done, counts.queued))

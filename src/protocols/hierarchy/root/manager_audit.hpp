@@ -85,6 +85,9 @@ class ManagerAudit {
   std::set<AgentId> confirmed_idle_;
   /// The task whose result triggered the latest idle queries.
   TaskName queried_after_;
+  /// The calls of query_idle_workers(), and the number of the next one that searches.
+  std::size_t jobs_closed_ = 0;
+  std::size_t next_query_ = 0;
 };
 
 }  // namespace conclave
