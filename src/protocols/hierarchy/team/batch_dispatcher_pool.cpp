@@ -148,12 +148,20 @@ void BatchDispatcher::resize_pool(const WorkerPool::Step& step) {
     file_worker(worker);
   }
 
+  // Plain tasks fit on any core, so counting replaces their packing.
+  const TaskQueue& queue = tasks_.queue();
+  const std::set<AgentId>& off = batch_index_.off_with_room();
+  const bool is_counted = queue.has_only_plain_tasks() && !subordinates_.checks_silence();
+  while (is_counted && !off.empty() && std::cmp_greater(queue.size(), batch_index_.free_cores_on())) {
+    const AgentId worker = *off.begin();
+    pool_->start(step, worker);
+    subordinates_.note_pool_change(worker);
+    file_worker(worker);
+  }
+
   // The packing can only start a worker, or keep one that has expired.
   const bool has_expired = std::ranges::any_of(changed, [&](AgentId worker) { return pool_->has_expired(worker); });
-  const TaskQueue& queue = tasks_.queue();
-  const bool has_room_for_all = queue.has_only_plain_tasks() && !subordinates_.checks_silence() &&
-                                std::cmp_less_equal(queue.size(), batch_index_.free_cores_on());
-  const bool packs = has_expired || (!batch_index_.off_with_room().empty() && !has_room_for_all);
+  const bool packs = has_expired || (!off.empty() && !is_counted);
   const std::set<AgentId> needed = packs ? start_workers(step) : std::set<AgentId>();
 
   for (const AgentId worker : changed) {
