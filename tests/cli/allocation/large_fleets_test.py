@@ -46,6 +46,16 @@ class LargeFleets(AllocationTest):
                                         workload={"requests": 1, "start": "15s"}))
         self.assert_predicted(document, 0.1)
 
+    def test_a_large_group_predicts_the_wait_for_cores_memory_and_slices(self):
+        for first, second in (({"work": "90Gf", "cores": 3}, {"cores": 4}), ({"work": "30Gf", "memory": "8GB"}, {"memory": "4GB"}),
+                              ({"work": "120Gf", "cores": 4, "time_slice": "100ms"}, {"priority": 5})):
+            with self.subTest(second):
+                document = short_hierarchy(200, {"structure": "flat", "heartbeat": "20s", "memory": "8GB"},
+                                           {"tasks": 199, **first}, ONE_JOB, platform={"star": {"cores": 4}})
+                document["agents"].append(group("late", 1, "job_owner", {"job": {"tasks": 1, "work": "1Gf", **second}},
+                                                workload={"requests": 1, "start": "10s"}))
+                self.assert_predicted(document, 0.1)
+
     def test_backfilling_sees_the_whole_queue(self):
         document = short_hierarchy(2, {"scheduler": "backfill", "heartbeat": "10s"},
                                    {"tasks": 152, "work": "10Gf", "cores": 6}, ONE_JOB, platform={"star": {"cores": 10}})

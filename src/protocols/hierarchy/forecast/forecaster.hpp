@@ -123,7 +123,8 @@ class Forecaster {
                                     PredictionQueue queue) const;
 
   // forecaster_sight.cpp
-  std::map<AgentId, Duration> summed_backlog(const Sight& sight, const Workforce& workforce, Time now) const;
+  std::map<AgentId, Duration> summed_backlog(const HierarchyJob& job, const Sight& sight, const Team& team,
+                                             Time now) const;
   void note_open_task(const TaskLedger& ledger, std::uint32_t number);
 
   // forecaster_queueing.cpp

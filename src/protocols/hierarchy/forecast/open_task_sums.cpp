@@ -42,6 +42,20 @@ TaskTotals OpenTaskSums::unassigned(std::uint32_t priority, const WorkSums& assi
   return totals;
 }
 
+OpenTaskSums::Overtaken OpenTaskSums::overtaken(std::uint32_t priority, const WorkSums& assigned) const {
+  double all_flops = 0, lower_flops = 0, blocking_s = 0, tasks = 0;
+  for (const auto& [of_class, given] : assigned.all()) {
+    all_flops += given.flops;
+    if (of_class.first >= priority) continue;
+
+    const WorkSums::Sum open = sums_.of(of_class);
+    lower_flops += given.flops;
+    blocking_s += open.blocking_s;
+    tasks += static_cast<double>(open.tasks);
+  }
+  return {.share = lower_flops / std::max(1.0, all_flops), .wait_s = blocking_s / std::max(1.0, tasks) / 2};
+}
+
 double OpenTaskSums::flops() const {
   double total = 0;
   for (const auto& [of_class, sum] : sums_.all()) total += sum.flops;

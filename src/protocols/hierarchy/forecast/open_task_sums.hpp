@@ -24,6 +24,14 @@ class OpenTaskSums {
 
   /// The tasks of at least this priority, without those that are `assigned`.
   TaskTotals unassigned(std::uint32_t priority, const WorkSums& assigned) const;
+  /// What a task of this priority can overtake at a worker.
+  struct Overtaken {
+    /// The part of the assigned work that has a lower priority.
+    double share = 0;
+    /// The mean wait for the end of such a task or of its slice, in seconds.
+    double wait_s = 0;
+  };
+  Overtaken overtaken(std::uint32_t priority, const WorkSums& assigned) const;
   double flops() const;
   double longest_chain_flops() const { return chains_.empty() ? 0 : *chains_.rbegin(); }
 

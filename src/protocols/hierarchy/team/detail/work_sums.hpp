@@ -19,10 +19,13 @@ class WorkSums {
     std::uint64_t flops = 0;
     /// The size of the result that reaches the root.
     std::uint64_t bytes = 0;
+    /// The longest time for which it keeps a task of a higher priority from its core, in seconds.
+    double blocking_s = 0;
   };
   struct Sum {
     double flops = 0;
     double bytes = 0;
+    double blocking_s = 0;
     std::int64_t tasks = 0;
   };
 
@@ -31,6 +34,7 @@ class WorkSums {
     Sum& sum = sums_[task.of_class];
     sum.flops += change * static_cast<double>(task.flops);
     sum.bytes += change * static_cast<double>(task.bytes);
+    sum.blocking_s += change * task.blocking_s;
     sum.tasks += change;
     CONCLAVE_ASSERT(sum.tasks >= 0);
     if (sum.tasks == 0) sums_.erase(task.of_class);
