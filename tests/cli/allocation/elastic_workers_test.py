@@ -152,6 +152,11 @@ class ElasticWorkers(AllocationTest):
         document = self.logged([(1, 1)], 2, {**elastic(0, 2, 3), "electors": 1}, faults=faults)
         self.assert_pool(document, [3], 1, 6)
 
+    def test_an_idle_worker_is_not_paid_after_its_root_has_forgotten_it(self):
+        faults = [{"behaviour": "crash_recover", "agents": "member[0]", "at": "5s", "lasts": "100ms", "state": "lost"}]
+        document = self.logged([(1, 1), (100, 1)], 2, {**elastic(0, 2, 3), "electors": 1}, faults=faults)
+        self.assertLessEqual(self.run_document(document)["outcome"]["hierarchy"]["pool"]["worker_ns"], 12.1e9)
+
     def test_waits_show_a_cold_start(self):
         file = self.write("a.yaml", json.dumps(self.logged([(1, 1)], 2, elastic(0, 5, 1))))
         self.assertRegex(self.expect(OK, self.conclave("waits", file)).printed,

@@ -1,6 +1,7 @@
 #include "observers/ledgers/hierarchy/pool_ledger.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/estimate.hpp"
 #include "core/groups/group_stack.hpp"
@@ -28,7 +29,7 @@ PoolLedger::PoolLedger(const RunFacts& facts) : roster_(facts.roster) {
 }
 
 bool PoolLedger::reads_record(const RecordType& kind) {
-  return is_kind_among<PoolChanged, StructureReady, JobStarted, TaskFinished, TaskStopped>(kind);
+  return is_kind_among<PoolChanged, LeaderElected, StructureReady, JobStarted, TaskFinished, TaskStopped>(kind);
 }
 
 void PoolLedger::observe(const Event& event) {
@@ -40,6 +41,8 @@ void PoolLedger::observe(const Event& event) {
   const Record& record = *event.record;
   if (const auto* change = record.as<PoolChanged>()) {
     on_changed(pool, *change, event.time);
+  } else if (const auto* elected = record.as<LeaderElected>()) {
+    if (elected->epoch.term > pool.term) pool.election = event.time;
   } else if (const auto* ready = record.as<StructureReady>()) {
     begin_term(pool, ready->epoch.term, event.time);
   } else if (const auto* job = record.as<JobStarted>()) {
@@ -49,12 +52,19 @@ void PoolLedger::observe(const Event& event) {
   }
 }
 
-/// A new root says at once which workers it takes for ready.
+/// A new root says which workers it takes for ready once it has a job. The others have been off since its election, or
+/// since the end of their work.
 void PoolLedger::begin_term(Pool& pool, std::uint64_t term, Time now) {
   if (term <= pool.term) return;
   pool.is_first_term = pool.term == 0;
   pool.term = term;
-  while (!pool.on.empty()) turn_off(pool, *pool.on.begin(), now);
+
+  const Time end = std::max(std::exchange(pool.election, std::nullopt).value_or(now), pool.last_activity);
+  pool.handed_over = pool.on;
+  for (const AgentId worker : pool.handed_over) {
+    turn_off(pool, worker, now);
+    workers_.at(worker).periods.back().until = end;
+  }
 }
 
 void PoolLedger::on_changed(Pool& pool, const PoolChanged& change, Time now) {
@@ -66,10 +76,15 @@ void PoolLedger::on_changed(Pool& pool, const PoolChanged& change, Time now) {
   }
 
   pool.last_activity = now;
+  const bool was_handed_over = pool.handed_over.erase(change.worker) > 0;
   if (change.state == kWorkerOff) return turn_off(pool, change.worker, now);
   worker.is_ready = change.state == kWorkerReady;
   if (!worker.is_ready) starts_++;
   if (!pool.on.insert(change.worker).second) return;
+  if (was_handed_over && worker.is_ready) {
+    worker.periods.back().until = kNever;
+    return;
+  }
 
   // The root has no organisation before the first job, but the first `least` workers have been waiting for it.
   const bool is_initial = worker.is_ready && pool.is_first_term && worker.periods.empty();

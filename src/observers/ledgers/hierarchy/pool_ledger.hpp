@@ -57,6 +57,10 @@ class PoolLedger {
     bool is_first_term = true;
     std::set<AgentId> on{};
     Time last_activity = kStartOfRun;  ///< The latest change of the pool, or end of a task.
+    /// When a root of a later term was last elected.
+    std::optional<Time> election{};
+    /// The workers that were on when this term began, and about which its root has said nothing yet.
+    std::set<AgentId> handed_over{};
   };
   struct Worker {
     std::vector<TimeWindow> periods;
