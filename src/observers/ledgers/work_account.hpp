@@ -67,7 +67,7 @@ struct WorkUnit {
   /// Set by WorkAccount::owed() if the unit had stalled before a party began to withhold messages until the end. It
   /// shows no stop of service, because that party could not show its recovery with later work.
   bool stalled_before_excuse = false;
-  /// The event that ended it, at which its critical path begins. A source without it needs a rule of work_ends.hpp.
+  /// The event that ended it, at which its critical path begins. Without it, a StageTracker must keep the ends.
   EventPlace end_event{};
 
   /// True if the system has done all that it owes for this unit.

@@ -2,8 +2,8 @@
 // critical path at their steps, because the input of a step only sets it off, while the unit's own state makes it serve
 // the unit.
 //
-// The words for a stage come from the family's WorkPath, and its end from work_ends.hpp. The families register their
-// trackers in outcomes/stages/. Only a run that measures its waits makes them.
+// A kind's tracker has all its stages and its end, and takes their words from the family's WorkPath. The families
+// register their trackers in outcomes/stages/. Only a run that measures its waits makes them.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "core/checker.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "observers/ledgers/work_ends.hpp"
 
 namespace conclave {
 
@@ -62,6 +63,8 @@ class StageTracker {
   /// Takes an emitted record that it reads.
   virtual void observe(const Event& event) = 0;
 
+  /// Returns the events that have ended the units of this kind, or null if it does not keep them.
+  virtual WorkEnds* ends_of(std::string_view /*kind*/) { return nullptr; }
   /// Whether it knows the stages of this key of `work_timing`.
   virtual bool covers(std::string_view kind) const = 0;
   /// Appends the stages, the latest first. The last one begins with the offer. The caller drops any stage that is out

@@ -5,11 +5,12 @@
 #include <numeric>
 #include <vector>
 
+#include "observers/ledgers/work_account.hpp"
+#include "observers/ledgers/work_ends.hpp"
 #include "simulator/run/waits/loss_log.hpp"
 #include "simulator/run/waits/step_graph.hpp"
 #include "simulator/run/waits/wait_demand.hpp"
 #include "simulator/run/waits/wait_sums.hpp"
-#include "simulator/run/waits/work_end_log.hpp"
 
 namespace conclave {
 namespace {
@@ -75,14 +76,19 @@ TEST_CASE("waits: the parent of a timer is its last earlier setting, however man
 }
 
 TEST_CASE("waits: units that end at one instant find their own events") {
-  WorkEnds ends(true, true, false);
-  ends.add({at_ns(5), 2, AgentId{0}, kNobody, AgentId{0}, 10});
-  ends.add({at_ns(5), 1, AgentId{0}, kNobody, AgentId{0}, 12});
+  EventPlace event;
+  event.time = at_ns(5);
+  event.agent = AgentId{0};
+
+  WorkEnds ends;
+  event.number = 10;
+  ends.add(event, AgentId{0}, 2);
+  event.number = 12;
+  ends.add(event, AgentId{0}, 1);
   ends.close();
 
   const auto event_of = [&](std::uint64_t number, Time ended) {
-    const WorkEnds::End* end = ends.find({.owner = AgentId{0}, .number = number, .peer = AgentId{7}, .ended = ended});
-    return end ? end->event : 0;
+    return ends.find({.owner = AgentId{0}, .number = number, .peer = AgentId{7}, .ended = ended}).number;
   };
   CHECK(event_of(1, at_ns(5)) == 12);
   CHECK(event_of(2, at_ns(5)) == 10);

@@ -8,7 +8,6 @@
 
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/served_work.hpp"
-#include "observers/ledgers/work_ends.hpp"
 #include "observers/ledgers/work_stages.hpp"
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/events.hpp"
@@ -23,12 +22,14 @@ class RequestStages final : public StageTracker {
   explicit RequestStages(const Roster& roster) : roster_(roster) {}
 
   bool reads_record(const RecordType& type) const override {
-    return is_kind_among<ViewEntered, Proposed, Executed>(type);
+    return is_kind_among<ViewEntered, Proposed, Executed, RequestCompleted>(type);
   }
 
   void observe(const Event& event) override {
     if (const auto* executed = event.record->as<Executed>()) {
       on_executed(*executed);
+    } else if (const auto* completed = event.record->as<RequestCompleted>()) {
+      ends_.add(event, event.agent, completed->request);
     } else if (const auto* proposed = event.record->as<Proposed>()) {
       slots_[{proposed->sequence, proposed->digest}] = {event, replica(event.agent).view};
       first_proposers_.try_emplace(roster_.group_of(event.agent).agents.first, Leadership{event.time, event.agent});
@@ -39,6 +40,7 @@ class RequestStages final : public StageTracker {
     }
   }
 
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kRequestsWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kRequestsWork && !replicas_.empty(); }
 
   void list(std::string_view, const StagedUnit& unit, EventSteps&, std::vector<UnitStage>& stages) override {
@@ -104,6 +106,7 @@ class RequestStages final : public StageTracker {
   std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
   std::map<std::pair<AgentId, std::uint64_t>, Slot> requests_;
   std::pair<AgentId, std::uint64_t> last_executed_{kNobody, 0};
+  WorkEnds ends_;
 };
 
 /// A broadcast has one stage, because its votes name no later one.
@@ -111,8 +114,19 @@ class BroadcastStages final : public StageTracker {
  public:
   explicit BroadcastStages(const Roster&) {}
 
-  bool reads_record(const RecordType& type) const override { return is_kind_among<BroadcastStarted>(type); }
-  void observe(const Event&) override { has_broadcasts_ = true; }
+  bool reads_record(const RecordType& type) const override {
+    return is_kind_among<BroadcastStarted, BroadcastDelivered>(type);
+  }
+
+  void observe(const Event& event) override {
+    if (const auto* delivered = event.record->as<BroadcastDelivered>()) {
+      ends_.add(event, delivered->origin, delivered->number);
+    } else {
+      has_broadcasts_ = true;
+    }
+  }
+
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kBroadcastsWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kBroadcastsWork && has_broadcasts_; }
   void list(std::string_view, const StagedUnit&, EventSteps&, std::vector<UnitStage>& stages) override {
     stages.push_back({{}, after_start_});
@@ -121,25 +135,34 @@ class BroadcastStages final : public StageTracker {
  private:
   const std::string_view after_start_ = waits_after("consensus", BroadcastStarted::kName);
   bool has_broadcasts_ = false;
+  WorkEnds ends_;
 };
 
-bool add_consensus_end_rules() {
-  add_work_end_rule<RequestCompleted>([](AgentId client, const RequestCompleted& completed) {
-    return WorkEndMark{.kind = kRequestsWork, .owner = client, .number = completed.request};
-  });
-  add_work_end_rule<BroadcastDelivered>([](AgentId, const BroadcastDelivered& delivered) {
-    return WorkEndMark{.kind = kBroadcastsWork, .owner = delivered.origin, .number = delivered.number};
-  });
+/// A change of members has only an end, when the second of its two steps is both decided and in use.
+class MemberChangeStages final : public StageTracker {
+ public:
+  explicit MemberChangeStages(const Roster&) {}
 
-  // Each change has two stages, and ends when the second is both decided and in use.
-  const auto mark_of_stage = [](AgentId, const auto& record) {
-    return record.stage % 2 == 0 ? WorkEndMark{.kind = kMemberChangesWork, .number = record.stage / 2} : WorkEndMark{};
-  };
-  return add_work_end_rule<ChangeDecided>(mark_of_stage) && add_work_end_rule<StageConfigured>(mark_of_stage);
-}
+  bool reads_record(const RecordType& type) const override {
+    return is_kind_among<ChangeDecided, StageConfigured>(type);
+  }
 
-const bool registered =
-    add_stage_tracker<RequestStages>() && add_stage_tracker<BroadcastStages>() && add_consensus_end_rules();
+  void observe(const Event& event) override {
+    const auto* decided = event.record->as<ChangeDecided>();
+    const std::uint64_t stage = decided ? decided->stage : event.record->as<StageConfigured>()->stage;
+    if (stage % 2 == 0) ends_.add(event, kNobody, stage / 2);
+  }
+
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kMemberChangesWork ? &ends_ : nullptr; }
+  bool covers(std::string_view) const override { return false; }
+  void list(std::string_view, const StagedUnit&, EventSteps&, std::vector<UnitStage>&) override {}
+
+ private:
+  WorkEnds ends_;
+};
+
+const bool registered = add_stage_tracker<RequestStages>() && add_stage_tracker<BroadcastStages>() &&
+                        add_stage_tracker<MemberChangeStages>();
 
 }  // namespace
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "observers/ledgers/served_work.hpp"
-#include "observers/ledgers/work_ends.hpp"
 #include "observers/ledgers/work_stages.hpp"
 #include "words/delivery/events.hpp"
 #include "words/gossip/events.hpp"
@@ -20,17 +19,20 @@ class DeliveryStages final : public StageTracker {
   explicit DeliveryStages(const Roster&) {}
 
   bool reads_record(const RecordType& type) const override {
-    return is_kind_among<MessageSubmitted, MessageHeld>(type);
+    return is_kind_among<MessageSubmitted, MessageHeld, MessageReceived>(type);
   }
 
   void observe(const Event& event) override {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       submissions_.push_back({event, submitted->number});
+    } else if (const auto* received = event.record->as<MessageReceived>()) {
+      ends_.add(event, received->message.author, received->message.number, event.agent);
     } else {
       holds_.emplace_back(event);
     }
   }
 
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kMessagesWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kMessagesWork && !submissions_.empty(); }
 
   void list(std::string_view, const StagedUnit& unit, EventSteps& steps, std::vector<UnitStage>& stages) override {
@@ -65,6 +67,7 @@ class DeliveryStages final : public StageTracker {
   std::vector<Submission> submissions_;
   std::vector<EventPlace> holds_;  ///< The holds that have not been matched with their messages yet.
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> held_;  ///< By author, number and receiver.
+  WorkEnds ends_;
 };
 
 /// Each hop on the way to the last receiver is a stage.
@@ -77,8 +80,10 @@ class GossipStages final : public StageTracker {
   void observe(const Event& event) override {
     const GossipReceived& received = *event.record->as<GossipReceived>();
     receipts_[{received.id.origin, received.id.sequence}].push_back({event, received.from});
+    ends_.add(event, received.id.origin, received.id.sequence);
   }
 
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kGossipWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kGossipWork && !receipts_.empty(); }
 
   void list(std::string_view, const StagedUnit& unit, EventSteps&, std::vector<UnitStage>& stages) override {
@@ -103,19 +108,10 @@ class GossipStages final : public StageTracker {
 
   const std::string_view after_hop_ = waits_after("gossip", GossipPublished::kName);
   std::map<std::pair<AgentId, std::uint64_t>, std::vector<Receipt>> receipts_;
+  WorkEnds ends_;
 };
 
-bool add_message_end_rules() {
-  add_work_end_rule<MessageReceived>([](AgentId receiver, const MessageReceived& received) {
-    return WorkEndMark{kMessagesWork, received.message.author, received.message.number, receiver};
-  });
-  return add_work_end_rule<GossipReceived>([](AgentId, const GossipReceived& received) {
-    return WorkEndMark{.kind = kGossipWork, .owner = received.id.origin, .number = received.id.sequence};
-  });
-}
-
-const bool registered =
-    add_stage_tracker<DeliveryStages>() && add_stage_tracker<GossipStages>() && add_message_end_rules();
+const bool registered = add_stage_tracker<DeliveryStages>() && add_stage_tracker<GossipStages>();
 
 }  // namespace
 

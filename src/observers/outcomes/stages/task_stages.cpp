@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "observers/ledgers/served_work.hpp"
-#include "observers/ledgers/work_ends.hpp"
 #include "observers/outcomes/stages/sale_stage_log.hpp"
 #include "words/auction/bundle_stream.hpp"
 #include "words/auction/events.hpp"
@@ -103,7 +102,8 @@ class TaskStages final : public StageTracker {
   explicit TaskStages(const Roster&) {}
 
   bool reads_record(const RecordType& type) const override {
-    return SaleStageLog::reads_record(type) || is_kind_among<JobSubmitted, JobStarted, TaskSettled>(type) ||
+    return SaleStageLog::reads_record(type) ||
+           is_kind_among<JobSubmitted, JobStarted, TaskSettled, JobAccepted>(type) ||
            is_kind_among<TaskStarted, TaskPreempted, TaskResumed, TaskFinished>(type);
   }
 
@@ -125,9 +125,24 @@ class TaskStages final : public StageTracker {
           {event, Kind::finished, finished->task, event.agent, sales_.closed_at(event.agent, event.time)});
     } else if (const auto* settled = record.as<TaskSettled>()) {
       jobs_[settled->job].add({event, Kind::settled, settled->task, settled->worker});
+
+      // A job's id has its owner in the upper half.
+      const AgentId owner{static_cast<std::uint32_t>(settled->job >> 32)};
+      task_ends_.add(event, owner, settled->job & UINT32_MAX, settled->worker);
+    } else if (const auto* accepted = record.as<JobAccepted>()) {
+      // The owner's acceptance also ends the tasks that no honest root has settled.
+      job_ends_.add(event, event.agent, accepted->job & UINT32_MAX);
+      task_ends_.add(event, event.agent, accepted->job & UINT32_MAX);
     } else {
       sales_.observe(event);
+      if (const auto* closed = record.as<TaskClosed>()) sale_ends_.add(event, event.agent, closed->task);
     }
+  }
+
+  WorkEnds* ends_of(std::string_view kind) override {
+    if (kind == kAuctionedWork) return &sale_ends_;
+    if (kind == kJobsWork) return &job_ends_;
+    return kind == kStagedJobTasks ? &task_ends_ : nullptr;
   }
 
   bool covers(std::string_view kind) const override {
@@ -208,6 +223,7 @@ class TaskStages final : public StageTracker {
   SaleStageLog sales_;
   std::map<std::uint64_t, JobMarks> jobs_;
   std::map<std::uint64_t, EventPlace> first_starts_;
+  WorkEnds sale_ends_, job_ends_, task_ends_;
 };
 
 /// The stages of a bundle's task are the last win and the start of the agent that has executed it.
@@ -216,7 +232,7 @@ class BundleStages final : public StageTracker {
   explicit BundleStages(const Roster&) {}
 
   bool reads_record(const RecordType& type) const override {
-    return is_kind_among<BundleAgreed, BundleTaskWon, TaskBegun>(type);
+    return is_kind_among<BundleAgreed, BundleTaskWon, TaskBegun, TaskLeft>(type);
   }
 
   void observe(const Event& event) override {
@@ -224,11 +240,14 @@ class BundleStages final : public StageTracker {
       for (const std::uint64_t task : agreed->tasks) holdings_[{event.agent, task}].won = event;
     } else if (const auto* won = event.record->as<BundleTaskWon>()) {
       holdings_[{event.agent, won->task}].won = event;
+    } else if (const auto* left = event.record->as<TaskLeft>()) {
+      if (left->auctioneer == kNobody && left->executed) ends_.add(event, kNobody, left->task, event.agent);
     } else if (const auto* begun = event.record->as<TaskBegun>(); begun->auctioneer == kNobody) {
       holdings_[{event.agent, begun->task}].begun = event;
     }
   }
 
+  WorkEnds* ends_of(std::string_view kind) override { return kind == kBundleWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kBundleWork && !holdings_.empty(); }
 
   void list(std::string_view, const StagedUnit& unit, EventSteps&, std::vector<UnitStage>& stages) override {
@@ -248,31 +267,10 @@ class BundleStages final : public StageTracker {
 
   const std::string_view before_win_ = waits_after("auction", BundlesBegun::kName);
   std::map<std::pair<AgentId, std::uint64_t>, Holding> holdings_;  ///< The key is the agent and the task.
+  WorkEnds ends_;
 };
 
-bool add_task_end_rules() {
-  add_work_end_rule<TaskClosed>([](AgentId auctioneer, const TaskClosed& closed) {
-    return WorkEndMark{.kind = kAuctionedWork, .owner = auctioneer, .number = closed.task};
-  });
-  add_work_end_rule<TaskLeft>([](AgentId worker, const TaskLeft& left) {
-    if (left.auctioneer != kNobody || !left.executed) return WorkEndMark{};
-    return WorkEndMark{.kind = kBundleWork, .number = left.task, .peer = worker};
-  });
-
-  // A job's id has its owner in the upper half. The owner's acceptance ends the tasks that no honest root has settled.
-  add_work_end_rule<TaskSettled>([](AgentId, const TaskSettled& settled) {
-    const AgentId owner{static_cast<std::uint32_t>(settled.job >> 32)};
-    return WorkEndMark{kStagedJobTasks, owner, settled.job & UINT32_MAX, settled.worker};
-  });
-  add_work_end_rule<JobAccepted>([](AgentId owner, const JobAccepted& accepted) {
-    return WorkEndMark{kStagedJobTasks, owner, accepted.job & UINT32_MAX, kNobody};
-  });
-  return add_work_end_rule<JobAccepted>([](AgentId owner, const JobAccepted& accepted) {
-    return WorkEndMark{.kind = kJobsWork, .owner = owner, .number = accepted.job & UINT32_MAX};
-  });
-}
-
-const bool registered = add_stage_tracker<TaskStages>() && add_stage_tracker<BundleStages>() && add_task_end_rules();
+const bool registered = add_stage_tracker<TaskStages>() && add_stage_tracker<BundleStages>();
 
 }  // namespace
 

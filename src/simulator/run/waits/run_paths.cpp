@@ -26,11 +26,21 @@ std::set<std::uint32_t> entries_of_partitions(const Scenario& scenario) {
   return entries;
 }
 
+/// Returns null if no tracker keeps the ends of this kind.
+const WorkEnds* closed_ends_of(std::string_view kind, std::span<const std::unique_ptr<StageTracker>> trackers) {
+  for (const auto& tracker : trackers) {
+    if (WorkEnds* ends = tracker->ends_of(kind)) {
+      ends->close();
+      return ends;
+    }
+  }
+  return nullptr;
+}
+
 /// `ends` may be null.
 StepId ending_step(const WorkUnit& unit, const WorkEnds* ends, const StepGraph& graph) {
-  if (unit.end_event.agent != kNobody) return graph.emitter_of(unit.end_event.agent, unit.end_event.number, unit.ended);
-  const WorkEnds::End* found = ends ? ends->find(unit) : nullptr;
-  return found ? graph.emitter_of(found->emitter, found->event, found->time) : StepId();
+  const EventPlace end = unit.end_event.agent == kNobody && ends ? ends->find(unit) : unit.end_event;
+  return end.agent == kNobody ? StepId() : graph.emitter_of(end.agent, end.number, unit.ended);
 }
 
 /// The positions of the slowest and of the middle units, in the order of their latencies.
@@ -66,11 +76,10 @@ UnitsByLatency select_by_latency(std::span<const EndedUnit> units) {
 
 }  // namespace
 
-RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
-                   const LossLog& losses, std::span<const std::unique_ptr<StageTracker>> trackers)
+RunPaths::RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const LossLog& losses,
+                   std::span<const std::unique_ptr<StageTracker>> trackers)
     : scenario_(scenario),
       facts_(facts),
-      ends_(ends),
       graph_(steps),
       timers_(graph_, facts.roster, facts.estimate),
       walker_(graph_, timers_, facts.faults->timeline(), losses, entries_of_partitions(scenario)),
@@ -81,7 +90,7 @@ void RunPaths::add_kind(std::string name, const WorkAccount& account, Time end, 
   KindPaths& kind = kinds_.emplace_back(KindPaths{.name = std::move(name), .account = &account});
   if (scenario_.over_time) kind.from = Time(scenario_.over_time->after);
 
-  const WorkEnds* ends = ends_.of_kind(account.kind().name);
+  const WorkEnds* ends = closed_ends_of(account.kind().name, trackers_);
   account.each(end, [&](const WorkUnit& unit) {
     const bool is_completed = unit.state == WorkState::completed && unit.ended >= unit.offered;
     const StepId last = is_completed ? ending_step(unit, ends, graph_) : StepId();

@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
+#include "observers/ledgers/work_account.hpp"
 #include "simulator/run/waits/unit_walker.hpp"
 #include "simulator/run/waits/wait_sums.hpp"
-#include "simulator/run/waits/work_end_log.hpp"
 
 namespace conclave {
 
@@ -45,8 +45,8 @@ class RunPaths {
   using Visit = std::function<void(const EndedUnit& unit, std::span<const PathSegment> latest_first)>;
 
   /// Borrows all arguments, which must be complete.
-  RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const WorkEndLog& ends,
-           const LossLog& losses, std::span<const std::unique_ptr<StageTracker>> trackers);
+  RunPaths(const Scenario& scenario, const RunFacts& facts, const StepLog& steps, const LossLog& losses,
+           std::span<const std::unique_ptr<StageTracker>> trackers);
   RunPaths(const RunPaths&) = delete;
   RunPaths& operator=(const RunPaths&) = delete;
 
@@ -85,7 +85,6 @@ class RunPaths {
 
   const Scenario& scenario_;
   const RunFacts& facts_;
-  const WorkEndLog& ends_;
   StepGraph graph_;
   TimerCatalog timers_;
   PathWalker walker_;

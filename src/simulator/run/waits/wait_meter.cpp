@@ -42,7 +42,7 @@ void WaitMeter::limit_steps(const RunFacts& facts, RunOptions& options) {
 }
 
 bool WaitMeter::reads_record(const RecordType& kind) const {
-  return is_kind_among<FaultInjected>(kind) || WorkEndLog::reads_record(kind) ||
+  return is_kind_among<FaultInjected>(kind) ||
          std::ranges::any_of(trackers_, [&](const auto& tracker) { return tracker->reads_record(kind); });
 }
 
@@ -58,7 +58,6 @@ void WaitMeter::observe(const Event& event) {
   if (event.kind == EventKind::dropped || (event.kind == EventKind::emitted && event.record->as<FaultInjected>())) {
     losses_.observe(event);
   } else if (event.kind == EventKind::emitted) {
-    ends_.observe(event);
     for (StageTracker* tracker : readers_of(*event.record->type)) tracker->observe(event);
   }
 }
@@ -68,8 +67,7 @@ std::shared_ptr<const MeasuredWaits> WaitMeter::conclude(const Scenario& scenari
   auto waits = std::make_shared<MeasuredWaits>();
   if (steps_.is_dropped || (forecast_ && forecast_->is_too_fast(steps_))) return waits;
 
-  ends_.close();
-  paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, ends_, losses_, trackers_);
+  paths_ = std::make_unique<RunPaths>(scenario, facts, steps_, losses_, trackers_);
   std::vector<TimerStallCounter> stalls;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     if (entry.account->kind().role == WorkRole::auxiliary) continue;

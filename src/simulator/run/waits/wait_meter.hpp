@@ -39,7 +39,6 @@ class WaitMeter final : public Observer {
 
   StepLog steps_;
   std::optional<StepForecast> forecast_;  ///< It is empty if the steps have no limit.
-  WorkEndLog ends_;
   LossLog losses_;
   std::vector<std::unique_ptr<StageTracker>> trackers_;
   std::map<std::uint32_t, std::vector<StageTracker*>> trackers_by_tag_;  ///< The key is the tag of a kind of record.
