@@ -25,6 +25,7 @@ struct UnitStage {
     execution,  ///< An agent computes for the unit.
     attempt,    ///< It belongs to an attempt that has failed.
     condition,  ///< Its event is not the unit's, so it divides its stage only if the path is unknown otherwise.
+    milestone,  ///< Its event need not be on the path, so it only changes the words of the next listed stage.
   };
 
   EventPlace began{};          ///< Its agent is kNobody for the stage that begins with the offer.
@@ -32,6 +33,13 @@ struct UnitStage {
   Role role = Role::wait;
   AgentId holder = kNobody;  ///< The winner or worker of a failed attempt.
 };
+
+/// Returns the stage of a milestone, which needs no step.
+inline UnitStage milestone_at(Time time, std::string_view waits_for) {
+  UnitStage stage{.waits_for = waits_for, .role = UnitStage::Role::milestone};
+  stage.began.time = time;
+  return stage;
+}
 
 /// The members of a completed WorkUnit that identify its events.
 struct StagedUnit {

@@ -467,6 +467,14 @@ class Stages(WaitsTest):
         self.assertIn("100% waiting for a leader to propose it (ended by consensus_client.retry) while agents were cut off",
                       " ".join(self.summary(document).split()))
 
+    def test_requests_whose_replies_are_lost_wait_for_no_votes(self):
+        """The second request stands in the client's queue meanwhile."""
+        loss = {"link": "loss", "senders": "replica", "receivers": "client", "probability": "100%", "until": "4s"}
+        document = cluster("pbft", loss, load={"requests": 2, "every": "1ms", "start": "1s"})
+        document["agents"][1]["consensus_client"] = {"retry": "100ms", "extend_retry": False, "outstanding": 1}
+        waiting = {each["waits_for"] for each in self.waits(document)["waiting"] if each["mean_ns"] > 1000 * MS}
+        self.assertEqual({"enough replies", "its turn in the client"}, waiting)
+
     def test_a_bidder_that_would_lose_is_not_named(self):
         crash = {"behaviour": "crash", "agents": "bidder[2]", "at": "100ms"}
         timer, = self.waits(sale(crash, bidders=3, work="10Mf", bid_window="500ms"))["timers"]

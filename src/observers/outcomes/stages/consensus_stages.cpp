@@ -1,6 +1,7 @@
 // The stages and ends of requests, broadcasts and changes of members (ledgers/work_stages.hpp).
 //
 // A request needs the proposal of the slot in which it was first executed, and that needs the view of its leader.
+// The other stages of its WorkPath are milestones, because the first replica to decide need not be on its path.
 
 #include <algorithm>
 #include <map>
@@ -22,12 +23,16 @@ class RequestStages final : public StageTracker {
   explicit RequestStages(const Roster& roster) : roster_(roster) {}
 
   bool reads_record(const RecordType& type) const override {
-    return is_kind_among<ViewEntered, Proposed, Executed, RequestCompleted>(type);
+    return is_kind_among<RequestIssued, ViewEntered, Proposed, Decided, Executed, RequestCompleted>(type);
   }
 
   void observe(const Event& event) override {
     if (const auto* executed = event.record->as<Executed>()) {
-      on_executed(*executed);
+      on_executed(*executed, event.time);
+    } else if (const auto* decided = event.record->as<Decided>()) {
+      on_decided(*decided, event.time);
+    } else if (const auto* issued = event.record->as<RequestIssued>()) {
+      requests_.try_emplace({event.agent, issued->request}, Progress{event});
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       ends_.add(event, event.agent, completed->request);
     } else if (const auto* proposed = event.record->as<Proposed>()) {
@@ -43,17 +48,29 @@ class RequestStages final : public StageTracker {
   WorkEnds* ends_of(std::string_view kind) override { return kind == kRequestsWork ? &ends_ : nullptr; }
   bool covers(std::string_view kind) const override { return kind == kRequestsWork && !replicas_.empty(); }
 
-  void list(std::string_view, const StagedUnit& unit, EventSteps&, std::vector<UnitStage>& stages) override {
-    if (const auto known = requests_.find({unit.owner, unit.number}); known != requests_.end()) {
-      const auto& [proposed, view] = known->second;
-      stages.push_back({proposed, after_proposal_});
-      if (view.agent != kNobody) stages.push_back({view, before_proposal_, UnitStage::Role::condition});
-      stages.push_back({{}, before_proposal_});
-      return;
-    }
+  void list(std::string_view, const StagedUnit& unit, EventSteps& steps, std::vector<UnitStage>& stages) override {
+    const auto known = requests_.find({unit.owner, unit.number});
+    const Progress request = known == requests_.end() ? Progress() : known->second;
+    const EventPlace& issued = request.issued;
+    const Slot& slot = request.slot;
 
     // A read can be answered without a slot.
-    stages.push_back({{}, after_execution_});
+    const bool has_slot = request.executed != kNever;
+    const std::string_view after_issue = has_slot ? before_proposal_ : after_execution_;
+    if (has_slot) {
+      stages.push_back(milestone_at(request.executed, after_execution_));
+      stages.push_back(milestone_at(slot.decided, after_decision_));
+      stages.push_back({slot.proposed, after_proposal_});
+    }
+
+    // The step of an offer has no parent, so a request that is issued in another step has stood in the client's queue.
+    const bool has_queued = issued.time > unit.offered && steps.parent_of(issued);
+    const auto add_before_proposal = [&](const EventPlace& began, UnitStage::Role role) {
+      if (has_queued) stages.push_back(milestone_at(issued.time, after_issue));
+      stages.push_back({began, has_queued ? before_issue_ : after_issue, role});
+    };
+    if (slot.view.agent != kNobody) add_before_proposal(slot.view, UnitStage::Role::condition);
+    add_before_proposal({}, UnitStage::Role::wait);
   }
 
   /// A replica relies on the last leader that it has known. Not every protocol reports that of its first view.
@@ -79,6 +96,12 @@ class RequestStages final : public StageTracker {
   struct Slot {
     EventPlace proposed;
     EventPlace view;  ///< The proposer's last `view_entered` before that.
+    Time decided = kNever;
+  };
+  struct Progress {
+    EventPlace issued{};
+    Slot slot{};  ///< The slot in which the request was first executed.
+    Time executed = kNever;
   };
 
   Replica& replica(AgentId agent) {
@@ -86,25 +109,38 @@ class RequestStages final : public StageTracker {
     return replicas_[index(agent)];
   }
 
-  void on_executed(const Executed& executed) {
+  void on_decided(const Decided& decided, Time time) {
+    // As with executions, most events repeat the previous one.
+    const std::pair key(decided.sequence, decided.digest);
+    if (std::exchange(last_decided_, key) == key) return;
+    if (const auto slot = slots_.find(key); slot != slots_.end())
+      slot->second.decided = std::min(slot->second.decided, time);
+  }
+
+  void on_executed(const Executed& executed, Time time) {
     // The upper 16 bits of a request's number name its session.
     constexpr std::uint64_t kPlainNumberMask = (std::uint64_t{1} << 48) - 1;
     const std::pair request(executed.client, executed.request & kPlainNumberMask);
 
     // Replicas execute a request at about the same time, so most events repeat the previous one.
-    if (std::exchange(last_executed_, request) == request || requests_.contains(request)) return;
+    if (std::exchange(last_executed_, request) == request) return;
+    Progress& progress = requests_[request];
+    if (progress.executed != kNever) return;
     if (const auto slot = slots_.find({executed.sequence, executed.digest}); slot != slots_.end())
-      requests_.emplace(request, slot->second);
+      progress = {progress.issued, slot->second, time};
   }
 
   const Roster& roster_;
+  const std::string_view before_issue_ = waits_after("consensus", "");
   const std::string_view before_proposal_ = waits_after("consensus", RequestIssued::kName);
   const std::string_view after_proposal_ = waits_after("consensus", Proposed::kName);
+  const std::string_view after_decision_ = waits_after("consensus", Decided::kName);
   const std::string_view after_execution_ = waits_after("consensus", Executed::kName);
   std::vector<Replica> replicas_;                  ///< The index is the agent.
   std::map<AgentId, Leadership> first_proposers_;  ///< The key is the first agent of a group.
   std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
-  std::map<std::pair<AgentId, std::uint64_t>, Slot> requests_;
+  std::map<std::pair<AgentId, std::uint64_t>, Progress> requests_;
+  std::pair<std::uint64_t, Digest> last_decided_;
   std::pair<AgentId, std::uint64_t> last_executed_{kNobody, 0};
   WorkEnds ends_;
 };

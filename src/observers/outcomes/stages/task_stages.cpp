@@ -103,7 +103,7 @@ class TaskStages final : public StageTracker {
 
   bool reads_record(const RecordType& type) const override {
     return SaleStageLog::reads_record(type) ||
-           is_kind_among<JobSubmitted, JobStarted, TaskSettled, JobAccepted>(type) ||
+           is_kind_among<JobSubmitted, JobStarted, TaskSettled, JobFinished, JobAccepted>(type) ||
            is_kind_among<TaskStarted, TaskPreempted, TaskResumed, TaskFinished>(type);
   }
 
@@ -129,6 +129,8 @@ class TaskStages final : public StageTracker {
       // A job's id has its owner in the upper half.
       const AgentId owner{static_cast<std::uint32_t>(settled->job >> 32)};
       task_ends_.add(event, owner, settled->job & UINT32_MAX, settled->worker);
+    } else if (const auto* done = record.as<JobFinished>()) {
+      first_finishes_.try_emplace(done->job, event.time);
     } else if (const auto* accepted = record.as<JobAccepted>()) {
       // The owner's acceptance also ends the tasks that no honest root has settled.
       job_ends_.add(event, event.agent, accepted->job & UINT32_MAX);
@@ -158,12 +160,15 @@ class TaskStages final : public StageTracker {
 
     // A job's id has its owner in the upper half.
     const std::uint64_t id = std::uint64_t{index(unit.owner)} << 32 | unit.number;
+    if (const auto done = first_finishes_.find(id); done != first_finishes_.end())
+      stages.push_back(milestone_at(done->second, after_job_));
+
     std::string_view before_first = before_task_;
     if (const auto known = jobs_.find(id); known != jobs_.end()) {
       JobMarks& job = known->second;
       before_first = add_chain(
           job, kind == kJobsWork ? job.last_accepted_end(unit.ended) : job.accepted_end(unit.part, unit.ended),
-          kind == kJobsWork ? after_job_ : "its result to reach the root", stages);
+          kind == kJobsWork ? during_task_ : "its result to reach the root", stages);
     }
     if (const auto started = first_starts_.find(id); started != first_starts_.end())
       stages.push_back({started->second, before_first});
@@ -223,6 +228,7 @@ class TaskStages final : public StageTracker {
   SaleStageLog sales_;
   std::map<std::uint64_t, JobMarks> jobs_;
   std::map<std::uint64_t, EventPlace> first_starts_;
+  std::map<std::uint64_t, Time> first_finishes_;
   WorkEnds sale_ends_, job_ends_, task_ends_;
 };
 

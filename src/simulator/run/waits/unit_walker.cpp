@@ -29,6 +29,28 @@ void append_segment(const PathSegment& segment, std::vector<PathSegment>& segmen
   }
 }
 
+/// Gives the segment the words of the last milestone before it. A part that is told by its stage is divided at the
+/// milestones within it.
+void append_at_milestones(PathSegment segment, std::span<const UnitStage> latest_first,
+                          std::vector<PathSegment>& segments) {
+  for (const UnitStage& stage : latest_first) {
+    const Time reached = stage.began.time;
+    if (stage.role != StageRole::milestone || reached >= segment.until) continue;
+    if (reached <= segment.from) {
+      segment.waits_for = stage.waits_for;
+      break;
+    }
+    if (!is_told_by_stage(segment.part)) continue;
+
+    PathSegment later = segment;
+    later.from = reached;
+    later.waits_for = stage.waits_for;
+    append_segment(later, segments);
+    segment.until = reached;
+  }
+  append_segment(segment, segments);
+}
+
 }  // namespace
 
 UnitWalker::UnitWalker(std::string kind, std::span<const EndedUnit> units, StageTracker* tracker, StepGraph& graph,
@@ -76,18 +98,22 @@ void UnitWalker::find_stages(const EndedUnit& unit) {
   }
 
   PathStretch stretch{.last = unit.last, .from = unit.offered, .until = unit.ended, .owner = unit.owner};
+  const UnitStage* first_within = listed_.data();
   for (const UnitStage& stage : listed_) {
+    if (stage.role == StageRole::milestone) continue;
+    const std::span<const UnitStage> within(first_within, &stage);
     const EventPlace& began = stage.began;
     const bool is_condition = stage.role == StageRole::condition;
     if (began.agent == kNobody || began.time < unit.offered) {
       if (is_condition) continue;
-      stages_.push_back({stage, stretch});
+      stages_.push_back({stage, stretch, within});
       break;
     }
 
     const StepId step = graph_.emitter_of(began.agent, began.number, began.time);
     if (!step || graph_[step].done > stretch.until || (is_condition && is_fully_known(stretch))) continue;
-    stages_.push_back({stage, {stretch.last, step, graph_[step].done, stretch.until}});
+    stages_.push_back({stage, {stretch.last, step, graph_[step].done, stretch.until}, within});
+    first_within = &stage;
     if (stage.role == StageRole::execution) executions_.push_back(step);
     stretch.last = step;
     stretch.until = graph_[step].done;
@@ -150,7 +176,7 @@ void UnitWalker::add_stage(const EndedUnit& unit, const Stage& stage, std::span<
                has_served_earlier_unit(segment.step, unit)) {
       segment.part = WaitPart::earlier_work;
     }
-    append_segment(segment, segments);
+    append_at_milestones(segment, stage.within, segments);
   }
 }
 

@@ -36,6 +36,7 @@ class UnitWalker final : private EventSteps {
   struct Stage {
     UnitStage about;
     PathStretch stretch;
+    std::span<const UnitStage> within;  ///< The entries of `listed_` since the later stage, such as its milestones.
     bool is_closed = false;
     std::size_t end = 0;  ///< The position after its last segment in `plain_`.
   };
