@@ -1,5 +1,6 @@
 """A sweep's figures mark missing values, and draw the parts of a latency as stacked bars."""
 
+import sqlite3
 import unittest
 from xml.etree import ElementTree
 
@@ -13,6 +14,15 @@ scenario:
   faults: [{ behaviour: delay, agents: peer, by: 6ms }]
 parameters: [{ grid: { platform.star.latency: [1ms, 3ms] } }]
 metrics: { waits: work_timing.messages.waits.mean_ns }
+"""
+WARM_UP = """\
+scenario:
+  agents:
+    - { group: replica, count: 3, stack: [raft] }
+    - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
+  over_time: { every: 1s, after: 3s }
+parameters: [{ zip: { platform.star.latency: [500us, 1ms], agents.replica.raft.election_timeout: [1s, 100ms] } }]
+metrics: { waits: work_timing.requests.waits.mean_ns }
 """
 
 
@@ -41,6 +51,22 @@ class Figures(Sweeps):
             self.assertEqual([("2 ms", "6 ms"), ("6 ms", "6 ms")], [(bar["travel"], bar["fault delay"]) for bar in parts])
         self.assertIn("waits.travel", self.console)
         self.assertNotIn("waits.disk", self.console)
+
+    def test_later_work_of_a_stored_sweep_is_drawn_as_waiting(self) -> None:
+        """Releases up to 0.15.0 stored that key. The test gives it the values of `fault_delay`."""
+        self.figure(PARTS)
+        with sqlite3.connect(self.folder / "results/sweep.sqlite") as database:
+            for table, column in ("meta", "value"), ("metric_names", "name"):
+                for key, stored in ("waiting", "unused"), ("fault_delay", "later_work"), ("unused", "fault_delay"):
+                    database.execute(f"UPDATE {table} SET {column} = replace({column}, ?, ?)", (key, stored))
+        database.close()
+        self.expect(OK, self.conclave("report", "results/sweep.sqlite", "-o", "stored.svg"))
+        self.assertIn("waiting: 6 ms, 75%", (self.folder / "stored.svg").read_text())
+
+    def test_bars_leave_out_a_warm_up_like_the_latency(self) -> None:
+        """The first election would reverse the order of the points."""
+        bars = self.figure(WARM_UP).findall(".//*[@class='stack']")
+        self.assertEqual(["travel: 4 ms, 100%", "travel: 8 ms, 100%"], [bar.findtext(".//{*}title") for bar in bars])
 
     def test_bars_reject_what_they_cannot_show(self) -> None:
         median = PARTS.replace("waits: work", "waits: { summary: median, path: work").replace("mean_ns", "mean_ns }")

@@ -10,6 +10,7 @@
 #include "core/catalog.hpp"
 #include "core/protocol.hpp"
 #include "core/reporting.hpp"
+#include "core/work_events.hpp"
 #include "run/experiment.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -39,6 +40,26 @@ class Shop final : public Protocol {
     }
   }
 };
+
+/// Each loaf waits for the timer of a round that it has not caused.
+class Bakery final : public Protocol {
+ public:
+  void step(const View&, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input)) {
+      out.set_timer({}, 1s);
+    } else if (std::holds_alternative<Request>(input)) {
+      out.emit(WorkUnitStarted{.kind = "loaves", .number = 1, .request = 1});
+      out.emit(WorkUnitReached{.kind = "loaves", .number = 1, .stage = "the oven", .executes = true});
+      out.compute({}, 100'000'000);
+    } else if (std::holds_alternative<WorkFinished>(input)) {
+      out.emit(WorkUnitReached{.kind = "loaves", .number = 1, .stage = "the next round"});
+    } else if (std::holds_alternative<TimerFired>(input)) {
+      out.emit(WorkUnitEnded{.kind = "loaves", .number = 1});
+    }
+  }
+};
+const bool bakery_registered =
+    ProtocolCatalog::add<Bakery>({.name = "bakery", .family = "any", .summary = "bakes", .uses_host = true});
 
 bool track_orders(const Event& event, const Roster&, WorkLog& log) {
   const auto* placed = event.record->as<OrderPlaced>();
@@ -123,6 +144,17 @@ TEST_CASE("a user's events get time series and warnings") {
   CHECK(result.all.at("over_time").at("orders").at("begun") == 3);
   CHECK(result.warnings == std::vector<std::string>{"3 orders are open"});
   CHECK(result.advisories.at(0).at("kind") == "other");
+}
+
+TEST_CASE("a user's protocol can mark the stages of its work") {
+  const char* const bakery = R"(
+agents: [{ group: bakery, stack: [bakery], workload: { requests: 1, start: 200ms } }]
+stop_at: 2s
+)";
+  const ExperimentResult result = Experiment::from_text(bakery).run();
+  const auto& parts = result.all.at("work_timing").at("loaves").at("waits").at("mean_ns");
+  CHECK(parts.at("computation") == 100'000'000);
+  CHECK(parts.at("timer") == 700'000'000);
 }
 
 TEST_CASE("a user's context keeps a name that a later release has built in") {
