@@ -437,6 +437,21 @@ class Stages(WaitsTest):
             waits = self.waits({**document, "platform": {"star": {"cores": 4}}})
             self.assertEqual([words], [each["waits_for"] for each in waits["earlier_work"]])
 
+    def test_a_preempted_task_waits_for_those_of_a_higher_priority(self):
+        """Four of the 13 tasks make way for 100 ms."""
+        waits = self.run_json(PROJECT / "scenarios/gallery/priorities.yaml")["work_timing"]["job_tasks"]["waits"]
+        stages = {each["waits_for"]: each["mean_ns"] for each in waits["earlier_work"]}
+        self.assertAlmostEqual(400 * MS / 13, stages["tasks of a higher priority"], delta=MS)
+
+    def test_a_conversation_waits_for_its_tools_between_its_calls(self):
+        calls = {"turns": 3, "tool_time": "2s", "input_tokens": 10, "output_tokens": 10}
+        self.assert_parts(self.waits({"agents": [
+            {"group": "provider", "stack": ["model_provider"], "model_provider": {"models": [{"name": "a", "first_token": "1s"}]}},
+            {"group": "user", "stack": ["model_client"], "model_client": {"calls": calls}, "workload": {"requests": 1}},
+        ]})["mean_ns"], timer=7000, waiting=0)
+        path = self.expect(OK, self.conclave("waits", "a.yaml", "--unit", "slowest")).stdout
+        self.assertEqual(2, len(re.findall(r"it waits for its next call:\n +\S+ s +2 s +timer", path)), path)
+
     def test_a_pause_in_a_computation_is_a_stop(self):
         pause = {"behaviour": "pause", "agents": "bidder", "at": "2s", "lasts": "800ms"}
         self.assert_parts(self.waits(sale(pause))["mean_ns"], computation=2000, stopped=800)
@@ -466,6 +481,13 @@ class Stages(WaitsTest):
         document["agents"][1]["consensus_client"] = {"retry": "100ms", "extend_retry": False}
         self.assertIn("100% waiting for a leader to propose it (ended by consensus_client.retry) while agents were cut off",
                       " ".join(self.summary(document).split()))
+
+    def test_timers_of_one_name_end_one_entry_of_waiting(self):
+        cut = {"link": "partition", "agents": "replica", "from": "900ms", "until": "3950ms"}
+        document = cluster("pbft", cut, load={"requests": 1, "start": "1s"})
+        document["agents"][1]["consensus_client"] = {"retry": "100ms", "extend_retry": False}
+        document["agents"].append({**document["agents"][1], "group": "other"})
+        self.assertEqual(["consensus_client.retry"], [each["ended_by"] for each in self.waits(document)["waiting"]])
 
     def test_requests_whose_replies_are_lost_wait_for_no_votes(self):
         """The second request stands in the client's queue meanwhile."""

@@ -66,20 +66,22 @@ void put_circumstances(const RunPaths& paths, const std::map<WaitItem, ItemTimes
 
 WaitsJson waiting_value(const RunPaths& paths, const std::map<WaitItem, ItemTimes>& items,
                         const KeyedBreakdowns& breakdowns) {
-  using Reason = std::pair<std::string_view, std::uint32_t>;
+  // An entry has only the name of its timer, which the timers of several groups can share.
+  using Reason = std::pair<std::string_view, std::string_view>;
   std::map<Reason, ItemTimes> totals;
   std::map<Reason, std::map<WaitItem, ItemTimes>> with_faults;
   for (const auto& [item, times] : items) {
     if (item.part != WaitPart::waiting) continue;
-    add_item_times(times, totals[{item.waits_for, item.timer}]);
-    if (item.beside) with_faults[{item.waits_for, item.timer}][item] = times;
+    const Reason reason(item.waits_for, item.timer == kNoTimer ? std::string_view() : paths.timer(item.timer).name);
+    add_item_times(times, totals[reason]);
+    if (item.beside) add_item_times(times, with_faults[reason][{item.part, kNoTimer, item.beside}]);
   }
 
   WaitsJson list = WaitsJson::array();
   for (const auto& [reason, times] : longest_first(totals)) {
     const auto& [waits_for, timer] = reason;
     WaitsJson entry{{"waits_for", waits_for.empty() ? WaitsJson() : WaitsJson(waits_for)},
-                    {"ended_by", timer == kNoTimer ? WaitsJson() : WaitsJson(paths.timer(timer).name)}};
+                    {"ended_by", timer.empty() ? WaitsJson() : WaitsJson(timer)}};
     put_item_times(times, breakdowns, entry);
     put_circumstances(paths, with_faults[reason], breakdowns, "faults", entry);
     list.push_back(std::move(entry));

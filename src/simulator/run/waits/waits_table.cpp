@@ -240,7 +240,13 @@ std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& 
   const std::vector<PathSegment> segments = paths.path(kind, unit);
   WaitRows rows{{"after", "takes", "part", "at", ""}};
   std::string_view stage;
+  const auto name_stage = [&](const PathSegment& segment) {
+    if (std::exchange(stage, segment.waits_for) != segment.waits_for && !stage.empty())
+      rows.push_back({fmt::format("it waits for {}:", stage)});
+  };
+
   for (std::span<const PathSegment> rest = segments; !rest.empty();) {
+    name_stage(rest.front());
     const Fold fold = longest_fold(paths, rest);
     if (fold.rounds > 1)
       rows.push_back({fmt::format("the next {} {}; the times are their sums:",
@@ -248,8 +254,7 @@ std::string path_table(RunPaths& paths, const KindPaths& kind, const EndedUnit& 
                                   counted(fold.rounds, "time"))});
 
     for (std::size_t i = 0; i < fold.segments; i++) {
-      if (std::exchange(stage, rest[i].waits_for) != rest[i].waits_for && !stage.empty())
-        rows.push_back({fmt::format("it waits for {}:", stage)});
+      name_stage(rest[i]);
 
       Duration takes{};
       for (std::size_t round = 0; round < fold.rounds; round++) takes += rest[round * fold.segments + i].length();
