@@ -23,6 +23,7 @@ MISTAKES = [
     ("count: 4", "count:4", "write a space after `count:`"),
     ("100ms", "0,1s", "write `0.1s`"),
     ("requests: 5", "requests: 1,000", "write `1000`"),
+    ("100ms", "1,500s", "write `1500s` if it separates thousands, or `1.5s` if it is a decimal mark"),
     ("agreement", "safety", "the safety checkers for these protocols are: accountability, agreement"),
     ("- group: client", "  group: client", "begin each entry of a list with `- `"),
     ("[agreement]", "agreement", "between `[` and `]`"),

@@ -94,7 +94,8 @@ figures:
         self.write("a.yaml", TINY)
         designs = ", ".join(f"d{i}: {{ platform.star.latency: {i}ms }}" for i in range(1, 7))
         tails = ", ".join(f"t{i}: performance.latency_ns.p99" for i in range(7))
-        self.open_sweep(f"scenario: a.yaml\ndesigns: {{ {designs} }}\nmetrics: {{ slowest: performance.latency_ns.max, {tails} }}")
+        self.open_sweep(f"scenario: a.yaml\nrepetitions: 2\ndesigns: {{ {designs} }}\n"
+                        f"metrics: {{ slowest: performance.latency_ns.max, {tails} }}")
         self.assertIn("The first 4 of 5 comparisons are shown.", self.text(".result"))
         self.assertIn("t4, t5, and 1 more were not compared", self.text(".result"))
 

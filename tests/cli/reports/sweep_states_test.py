@@ -65,6 +65,23 @@ class States(Copies):
         self.assertRegex(result, r"^With B instead of A, slowest is 4\d\d times lower. tail was not compared: too few units.$")
         self.assertEqual(["not compared T"], [row["tail [ms]"] for row in self.rows("differences")])
 
+    def test_one_seed_compares_nothing(self) -> None:
+        self.write("a.yaml", SHORT)
+        self.open_sweep("scenario: a.yaml\ndesigns: { A: {}, B: { platform.star.latency: 6ms } }\n"
+                        "metrics: { average: performance.latency_ns.mean }")
+        self.save_all()
+        state = "not compared: too few seeds for a confidence interval"
+        self.assertIn(f"average was {state}.", self.text(".result"))
+        self.assertEqual([state], [row["average [ms], state"] for row in self.values("differences")])
+        self.assertRegex(self.rows("differences")[0]["average [ms]"], r"\d.* \(not compared\)$")
+
+    def test_each_design_has_its_first_metric_that_differs(self) -> None:
+        result = self.result("designs: { A: {}, B: { agents.client.workload.payload: 1MB }, C: { title: other },\n"
+                             "           D: { agents.client.workload.duration: 3s } }\n"
+                             f"metrics: {{ fastest: performance.latency_ns.min, {OFFERED} }}")
+        self.assertRegex(result, r"^With B instead of A, fastest is .* higher. With C instead of A, fastest and offered do not "
+                                 r"differ clearly. With D instead of A, offered is .* higher.")
+
     def test_one_design_without_values(self) -> None:
         grid = "parameters: [{ grid: { agents.replica.count: [4, 7] } }]\n"
         self.assertEqual("offered does not differ between the points. tail was not compared: too few units.",

@@ -52,6 +52,12 @@ class SingleEdits(CliTest):
                 self.assertAlmostEqual(20, sum(host["computing_ns"] for host in report["metrics"]["hosts"]) / 1e9, places=5)
         self.assertIn("with `operations: 500Mf`", self.errors(MARKET, "agents.seller.auctioneer.tasks=[{duration: 500ms}]"))
 
+    def test_the_hint_for_a_task_in_seconds_follows_host_speed(self) -> None:
+        self.assertIn("with `work: 250Mf`", self.errors(TEAM, "agents.member.host_speed=250Mf", f"{JOB}.duration=1s"))
+        errors = self.errors(TEAM, "agents.member.host_speed=[1Gf, 2Gf, 3Gf]", f"{JOB}.duration=1s")
+        self.assertIn("depends on `host_speed`", errors)
+        self.assertNotIn("replace", errors)
+
     def test_no_key_is_moved_to_another_meaning(self):
         for text, mistake in ((TEAM, f"{JOB}.count=60"), (TEAM, f"{JOB}.payload=1kB"),
                               (TEAM, "agents.owner.job_owner.duration=2s"),

@@ -15,6 +15,10 @@ JOBS = """agents:
   - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { heartbeat: 5s } }
   - { group: owner, stack: [job_owner], workload: { replay: { file: data, jobs: true } } }
 """
+AUCTION = """agents:
+  - { group: seller, stack: [auctioneer], auctioneer: { tasks: %s }, workload: { requests: 1 } }
+  - { group: truck, count: 2, stack: [bidder], bidder: { costs: %s } }
+"""
 WORKFLOW = """agents:
   - group: member
     count: 4
@@ -59,13 +63,41 @@ class UnitsAndText(CliTest):
             return f"source,target,{title}\na,b,{time}\nb,c,{time}\n"
 
         expected = self.fingerprint(GRAPH, edges("delay (ms)", 20))
-        for title, time in (("delay {us}", 20000), ("delay <us>", 20000), ("delay:us", 20000), ("link_delay", 20)):
+        for title, time in (("delay {us}", 20000), ("delay <us>", 20000), ("delay:us", 20000), ("link_delay", 20),
+                            ("avg_queue_delay_ms", 20), ("half_rtt_ms", 20), ("twice one-way delay (ms)", 40)):
             self.assertEqual(expected, self.fingerprint(GRAPH, edges(title, time)), title)
-        for title, word in (("delay_cs", "cs"), ("delay_micro", "micro"), ("delay_ms_x10", "x10")):
+        for title, word in (("delay_cs", "cs"), ("delay_micro", "micro"), ("delay_ms_x10", "x10"), ("delay ms per km", "per"),
+                            ("latency stddev (ms)", "stddev"), ("std_delay_ms", "std"), ("rtt_half_ms", "half")):
             self.assertRegex(self.refusal(GRAPH, edges(title, 2)), f"unknown word `{word}`.*`columns`")
             chosen = GRAPH.replace("file: data", f"file: data, columns: {{ latency: {title} (10ms) }}")
             self.assertEqual(expected, self.fingerprint(chosen, edges(title, 2)), title)
         self.assertIn("unknown word `cs`", self.refusal(REGIONS, "rtt_cs,Lima,Oslo\nLima,,2\nOslo,2,\n"))
+
+    def test_a_chosen_title_with_a_unit_may_have_any_name(self) -> None:
+        chosen = GRAPH.replace("file: data", "file: data, columns: { latency: 3 }")
+        expected = self.fingerprint(GRAPH, "from,to,delay_ms\na,b,20\n")
+        for title in "delay_backbone_ms", "time in transit (ms)", "half_rtt_ms":
+            self.assertEqual(expected, self.fingerprint(chosen, f"from,to,{title}\na,b,20\n"), title)
+
+    def test_no_factor_in_a_title_is_dropped(self) -> None:
+        for unit in "kM":
+            self.assertIn(f"unknown word `{unit}`", self.refusal(PBFT % "{ replay: data }", f"time_s,bytes ({unit})\n1,20\n"))
+        tasks = AUCTION % ("data", "[[1], [2]]")
+        self.assertIn("unknown word `thousands`", self.refusal(tasks, "name,reserve (EUR) thousands\nport,70\n"))
+
+        for columns, table in (("agent: 1", "%s,port\nu,2\nv,3\n"),
+                               ("agent: 1, task: 2, cost: 3", "who,task,%s\nu,port,2\nv,port,3\n")):
+            costs = AUCTION % ("[{ name: port, reserve: 9 }]", f"{{ file: data, columns: {{ {columns} }} }}")
+            expected = self.fingerprint(costs, table % "cost")
+            for title in "cost in EUR", "fuel_cost_2024", "price per delivery":
+                self.assertEqual(expected, self.fingerprint(costs, table % title), title)
+            for title in "cost x1000", "cost in thousands", "cost_kEUR", "Kosten in Tsd", "cost 1000 EUR":
+                self.assertIn("may be a factor", self.refusal(costs, table % title), title)
+
+    def test_a_task_may_be_called_like_a_missing_value(self) -> None:
+        costs = AUCTION % ("[{ name: x, reserve: 9 }]", "{ file: data, columns: { agent: 1 } }")
+        self.assertEqual(self.fingerprint(costs.replace("name: x", "name: y"), "who,y\nu,2\nv,3\n"),
+                         self.fingerprint(costs, "who,x\nu,2\nv,3\n"))
 
     def test_the_brackets_of_a_count_are_understood(self):
         log = "submit_time (s),run_time (s),%s\n0,3,1\n"
@@ -116,18 +148,14 @@ agents: [{ group: peer, count: 3, stack: [traffic], places: { file: data }, work
         self.assertIn("unknown unit `MB/S`", self.refusal(GRAPH, edges("DELAY (MS),CAPACITY (MB/S)", "20,2")))
 
     def test_a_factor_of_money_multiplies(self):
-        auction = """agents:
-  - { group: seller, stack: [auctioneer], auctioneer: { tasks: %s }, workload: { requests: 1 } }
-  - { group: truck, count: 2, stack: [bidder], bidder: { costs: %s } }
-"""
         self.write("costs.csv", "truck,port\nAnna,700\nCarl,900\n")
-        tasks = auction % ("data", "costs.csv")
+        tasks = AUCTION % ("data", "costs.csv")
         expected = self.fingerprint(tasks, "name,Reserve (EUR)\nport,2000\n")
         self.assertEqual(expected, self.fingerprint(tasks, "name,Reserve (1000 EUR)\nport,2\n"))
         for unit in "kEUR", "$000", "in thousands", "2024 USD", "x1000", "k", "'000", "EUR in millions", "$ m":
             self.assertIn(f"unknown unit `{unit}`", self.refusal(tasks, f"name,Reserve ({unit})\nport,2\n"))
 
-        costs = auction % ("[{ name: port, reserve: 2000 }]", "data")
+        costs = AUCTION % ("[{ name: port, reserve: 2000 }]", "data")
         for header in "truck,port (100 EUR)", "cost (100 EUR),port":
             self.assertEqual(expected, self.fingerprint(costs, f"{header}\nAnna,7\nCarl,9\n"), header)
 

@@ -49,7 +49,7 @@ std::string days_between(const std::string& first, const std::string& second) {
 TEST_CASE("column units: the default applies only if nothing states a unit") {
   for (const char* title : {"delay", "rtt_min", "link_delay_p99", "RTT (median)", "latency (one-way, p99)"})
     CHECK(unit_of_measurement(title) == "default");
-  for (const char* title : {"RTT (µsec)", "delay_µsec", "rtt_us_avg", "RTT (median) (us)", "RTT [us] (lab)",
+  for (const char* title : {"RTT (µsec)", "delay_µsec", "rtt_us_avg", "RTT (median) (us)", "RTT [us] (measured)",
                             "RTT (median, in us)", "RTT (min, us)", "queue_delay {us}", "delay <us>", "RTT (avg) us"})
     CHECK(unit_of_measurement(title) == "us");
   CHECK(unit_of_measurement("delay (min.)") == "min");
@@ -67,8 +67,9 @@ TEST_CASE("column units: an unknown unit is refused by name") {
   CHECK(unit_of_measurement("delay", "RTT measurements (30 days)") == "default");
 }
 
-TEST_CASE("column units: an unknown word is refused if it has a digit, or if no unit is stated") {
-  for (const std::string word : {"ticks", "cs", "micro", "slots", "5min", "ms_x10"})
+TEST_CASE("column units: an unknown word is refused, even beside a unit") {
+  for (const std::string word :
+       {"ticks", "cs", "micro", "slots", "5min", "ms_x10", "stddev_ms", "ms_per_km", "ms_half"})
     CHECK(unit_of_measurement("delay_" + word).find("has the unknown word") != std::string::npos);
   CHECK(unit_of_measurement("delay (ms) (x10)").find("has the unknown word `x10`") != std::string::npos);
   CHECK(unit_of_measurement("queue_delay", "# unit: us") == "us");

@@ -9,6 +9,7 @@
 
 #include "core/text/utf8.hpp"
 #include "simulator/import/datasets/cost_cell.hpp"
+#include "simulator/import/tables/column_unit.hpp"
 #include "simulator/import/tables/sheet_matrix.hpp"
 #include "simulator/import/tables/sheet_numbers.hpp"
 #include "simulator/import/tables/table_options.hpp"
@@ -140,7 +141,10 @@ class CostRows {
   /// to a task's name, unless all titles share it or another title has a unit there.
   void read_units() {
     const auto unit_of = [&](std::size_t column) { return split_title(matrix_.header.cell(column)).unit; };
-    const std::string corner = matrix_.label_column ? unit_of(*matrix_.label_column) : "";
+    const std::string title = matrix_.label_column ? matrix_.header.cell(*matrix_.label_column) : "";
+    const std::string corner = split_title(title).unit;
+    require_plain_title(title, unknown_title_word({.kind = QuantityKind::number, .chosen = title}, title, corner));
+
     const auto is_like_first = [&](std::size_t column) { return unit_of(column) == unit_of(matrix_.columns.front()); };
     const bool are_units = corner.empty() && (std::ranges::all_of(matrix_.columns, is_like_first) ||
                                               std::ranges::any_of(matrix_.columns, is_cost_unit, unit_of));

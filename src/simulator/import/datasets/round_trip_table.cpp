@@ -115,14 +115,14 @@ class RoundTripReader {
     // The corner may be a label such as `region`, so only the words after one for a time count.
     const Column times{
         .kind = QuantityKind::duration, .words = {"rtt", "ping", "trip", "latency", "delay"}, .chosen = corner()};
-    const std::string unknown_word = is_about_time(corner()) ? unknown_title_word(times, corner(), in_corner) : "";
+    const auto unknown_word = is_about_time(corner()) ? unknown_title_word(times, corner(), in_corner) : UnknownWord();
 
-    const bool is_in_corner = !in_corner.empty() || (!unknown_word.empty() && unit_of_all_titles().empty());
+    const bool is_in_corner = !in_corner.empty() || (!unknown_word.text.empty() && unit_of_all_titles().empty());
     const std::size_t column = is_in_corner ? matrix_.label_column.value_or(0) : columns_.front();
     const ResolvedUnit unit = resolve_unit({.title = matrix_.header.cell(column),
                                             .at = cell_place(matrix_.header, column),
                                             .written = in_corner.empty() ? unit_of_all_titles() : in_corner,
-                                            .unknown_word = is_in_corner ? unknown_word : "",
+                                            .unknown_word = is_in_corner ? unknown_word : UnknownWord(),
                                             .may_be_remark = true,
                                             .captions = texts,
                                             .first_data_line = matrix_.rows[0].line,

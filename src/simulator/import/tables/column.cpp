@@ -95,31 +95,43 @@ bool is_word_of(const Column& column, const std::string& word) {
          std::ranges::any_of(column.titles, [&](const std::string& title) { return title_has(title, {key}); });
 }
 
-/// True for a word such as `x1000` or `10ms`.
+/// True for a word such as `x1000`, `10ms`, `thousands` or `kEUR`.
 bool is_factor_word(const std::string& word) {
-  const std::optional<WrittenNumber> number = scan_number(word);
-  return number ? is_any_unit(number->suffix)
-                : word.starts_with('x') && word.size() > 2 && is_whole_number(word.substr(1));
+  if (word.ends_with("000") || word == "M") return true;
+  if (const std::optional<WrittenNumber> number = scan_number(word))
+    return number->exponent != 0 || is_any_unit(number->suffix) || is_currency(number->suffix);
+
+  const std::string lower = folded(word), rest = lower.substr(1);
+  if (lower.starts_with('x')) return rest.size() > 1 && is_whole_number(rest);
+  return (is_one_of(lower.substr(0, 1), {"k", "m", "t"}) && is_currency(rest)) ||
+         is_one_of(lower, {"k", "hundreds", "thousand", "thousands", "million", "millions", "billion", "billions"});
 }
 
-/// Returns the words of a title that may say something about its scale. A usual title is the column's name as a whole.
-/// So is a chosen one, up to its last word that usual titles have too, or else up to a factor. So `wall_time` is a
-/// name, but `time_slots` is not.
-std::vector<std::string> words_beside_name(const Column& column, std::string title) {
-  if (const ColumnTitle parts = split_title(title); is_remark_word(parts.unit)) title = parts.name;
-  const std::size_t bracket = std::min(title.find_first_of("([{<"), title.size());
-  std::vector<std::string> words = title_words(title.substr(0, bracket));
+/// True for `half RTT` and `twice one-way`. Both words are in lower case.
+bool converts_span(const std::string& word, const std::string& next) {
+  if (word == "half") return is_one_of(next, {"rtt", "rtts", "ping", "round", "roundtrip"});
+  return word == "twice" && is_one_of(next, {"one", "oneway", "owd"});
+}
 
-  if (position_among(column.titles, split_unit(title, column.kind).key) || (!column.chosen && column.words.empty())) {
-    words.clear();
-  } else if (column.chosen) {
-    const auto own =
-        std::find_if(words.rbegin(), words.rend(), [&](const auto& word) { return is_word_of(column, word); });
-    words.erase(words.begin(), own == words.rend() ? std::ranges::find_if(words, is_factor_word) : own.base());
-  }
+/// Returns the number of the first words that are the column's name. A usual title is a name up to its brackets. So is
+/// a chosen one, unless it has a word of the usual titles, and then the last such word ends it: `wall_time` is a name,
+/// but `time_slots` is not.
+std::size_t words_of_name(const Column& column, const std::string& title) {
+  const std::vector<std::string> words = title_words(title.substr(0, title.find_first_of("([{<")));
+  if (position_among(column.titles, split_unit(title, column.kind).key)) return words.size();
+  if (!column.chosen) return column.words.empty() ? words.size() : 0;
 
-  for (std::string& word : title_words(title.substr(bracket))) words.push_back(std::move(word));
-  return words;
+  const auto own =
+      std::find_if(words.rbegin(), words.rend(), [&](const auto& word) { return is_word_of(column, word); });
+  return own == words.rend() ? words.size() : static_cast<std::size_t>(words.rend() - own);
+}
+
+/// Whether the word is a part of the unit, or another spelling of it. Plain numbers may name any measure.
+bool is_word_of_unit(QuantityKind kind, const std::string& word, const std::string& unit) {
+  if (std::ranges::count(title_words(unit), word) > 0) return true;
+  if (!has_known_units(kind)) return is_plain_measure(word) || folded(word) == "per";
+  const std::optional<std::string> standard = standard_unit(kind, word);
+  return standard && standard == standard_unit(kind, unit);
 }
 
 std::string unit_in_title(const Column& column, const std::string& title) {
@@ -243,17 +255,28 @@ std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_st
   return doubtful.empty() ? unknown : doubtful;
 }
 
-std::string unknown_title_word(const Column& column, const std::string& title, const std::string& unit) {
-  const std::vector<std::string> words = words_beside_name(column, title), of_unit = title_words(unit);
-  std::string unknown;
+UnknownWord unknown_title_word(const Column& column, std::string title, const std::string& unit) {
+  // The digits of a range such as `(0-1)` are no words.
+  if (const ColumnTitle parts = split_title(title);
+      is_remark_word(parts.unit) && !title_has(parts.unit, {"half", "twice"}))
+    title = parts.name;
+  const std::vector<std::string> words = title_words(title);
+  const std::size_t name_size = words_of_name(column, title);
+  bool may_be_name = column.chosen.has_value();
+  UnknownWord unknown;
   for (std::size_t i = 0; i < words.size(); i++) {
-    const std::string& word = words[i];
-    if (folded(word) == "since") break;  // The rest is the origin of the times, such as a date.
-    const bool counts_ways = i + 1 < words.size() && folded(words[i + 1]) == "way";
-    if (counts_ways || is_remark_word(word) || is_word_of(column, word) || std::ranges::count(of_unit, word) > 0)
+    const std::string &word = words[i], lower = folded(word), next = i + 1 < words.size() ? folded(words[i + 1]) : "";
+    if (lower == "since") break;  // The rest is the origin of the times, such as a date.
+    if (is_one_of(lower, {"half", "twice"}) && !converts_span(lower, next)) return {word};
+
+    // Even in a chosen title, a factor ends the name. So does the `in` that announces a unit which is still missing.
+    if (is_factor_word(word) || (i > 0 && lower == "in" && unit.empty())) may_be_name = false;
+    if (i < name_size && (may_be_name || !column.chosen)) continue;
+
+    if (next == "way" || is_remark_word(word) || is_word_of(column, word) || is_word_of_unit(column.kind, word, unit))
       continue;
-    if (std::ranges::any_of(word, is_digit)) return word;
-    unknown = word;
+    if (!may_be_name || std::ranges::any_of(word, is_digit)) return {word};
+    unknown = {word, true};
   }
   return unknown;
 }
@@ -300,6 +323,7 @@ TimeSpan time_span_of(std::string_view title) {
   for (std::string word : title_words(title)) {
     std::erase_if(word, [](char c) { return !is_letter(c) && !is_digit(c); });
     word = folded(word);
+    if (converts_span(previous, word)) return previous == "half" ? TimeSpan::one_way : TimeSpan::round_trip;
     if (word == "oneway" || word == "owd" || (word == "way" && (previous == "one" || previous == "1")))
       return TimeSpan::one_way;
     if (title_has(word, {"rtt", "rtts", "ping", "roundtrip", "trip", "trips"})) return TimeSpan::round_trip;

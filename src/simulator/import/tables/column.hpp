@@ -52,11 +52,19 @@ inline std::string choice_option(const std::string& name) {
   return "columns: { " + name + ": {} }";
 }
 
+/// A word of a title that is not understood. The text is empty if there is none.
+struct UnknownWord {
+  std::string text{};
+  bool may_be_name = false;  ///< It may belong to a name that the user has chosen, so a stated unit overrules it.
+
+  bool is_refused() const { return !text.empty() && !may_be_name; }
+};
+
 struct ColumnMatch {
   std::size_t column = 0;  ///< position among the declared columns
   int rank = 0;
   std::string unit{};          ///< as the title or the user's choice writes it
-  std::string unknown_word{};  ///< see unknown_title_word(); empty if the user's choice gives the unit
+  UnknownWord unknown_word{};  ///< see unknown_title_word(); empty if the user's choice gives the unit
 };
 
 /// The declared columns for which the title can stand. A title that the user has chosen for one column stands for no
@@ -84,8 +92,8 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind);
 std::string unit_stated_by(std::string_view title, QuantityKind kind, bool is_statistic);
 
 /// Returns a word of the title that is neither the column's name, nor a part of `unit`, nor a remark such as `median`.
-/// It prefers one with a digit. The result is empty if every word is understood.
-std::string unknown_title_word(const Column& column, const std::string& title, const std::string& unit);
+/// It prefers one that cannot belong to a name.
+UnknownWord unknown_title_word(const Column& column, std::string title, const std::string& unit);
 
 /// Whether one of the title's words, which punctuation, spaces or capitals separate, is among these words in lower
 /// case.
@@ -93,7 +101,8 @@ bool title_has(std::string_view title, std::initializer_list<std::string_view> w
 
 enum class TimeSpan : std::uint8_t { unstated, one_way, round_trip };
 
-/// What a title or a caption says about the times of a network. Its first word such as `one-way` or `RTT` decides.
+/// What a title or a caption says about the times of a network. Its first term such as `one-way`, `RTT` or `half RTT`
+/// decides.
 TimeSpan time_span_of(std::string_view title);
 
 /// As the choice of an optional column, this disables it.

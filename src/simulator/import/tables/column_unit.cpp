@@ -54,24 +54,6 @@ bool is_listed_word(std::string_view list, const std::string& word) {
   return !word.empty() && word.find(' ') == std::string::npos && list.find(" " + word + " ") != std::string_view::npos;
 }
 
-/// Whether the text names what plain numbers count or measure, without any multiple: `EUR`, `kg` or `EUR/km`.
-bool is_plain_measure(const std::string& text) {
-  constexpr std::string_view kMeasures =
-      " # n no count number unit units item items pcs pieces point points credit credits score token tokens request "
-      "requests task tasks job jobs core cores cpu cpus slots seats people dollar dollars euro euros aud brl cad czk "
-      "dkk hkd krw mxn nok nzd pln sek sgd zar btc eth mm cm km mi miles ft metres meters m² m³ m2 m3 g kg lb lbs tons "
-      "tonnes l ml litres liters day days week weeks month months year years °c °f ° deg degrees v w kw wh kwh mwh j "
-      "hz mhz ghz db dbm mph tb pts ";
-  for (const std::string_view divider : {"/", "per ", "PER "})
-    if (const std::size_t at = text.find(divider); at != std::string::npos)
-      return (at == 0 || is_plain_measure(trimmed(text.substr(0, at)))) &&
-             is_plain_measure(trimmed(text.substr(at + divider.size())));
-
-  // A capital `M` or `T` stands for a multiple.
-  return is_listed_word(kMeasures, folded(text)) || text == "m" || text == "t" || is_currency(text) ||
-         is_any_unit(text);
-}
-
 /// Splits at spaces. A comma or a semicolon ends a phrase, unless a digit follows it.
 std::vector<std::vector<std::string>> phrases_in_brackets(const std::string& text) {
   std::vector<std::vector<std::string>> phrases(1);
@@ -115,13 +97,33 @@ bool is_remark_word(const std::string& word) {
       "requested allocated used actual total net gross base raw optional one two way oneway twoway owd round trip rtt "
       "roundtrip twice half e2e end ipv4 ipv6 icmp tcp udp link edge hop path network propagation prop between site "
       "sites region regions source src destination dst target matrix table utc gmt local unix epoch time timestamp "
-      "at in of since from to fraction ratio value id name ";
+      "at in of since from to fraction ratio value id name the queue queuing queueing transmission transit transfer "
+      "processing packet message data channel connection line fiber fibre wan lan inter intra peer node host server "
+      "client forward reverse up down upload download uplink downlink available nominal effective added extra "
+      "configured simulated emulated sample relative absolute elapsed wall clock ";
   const std::string key = title_key(word);
   const std::string rank = key.starts_with('p')  ? key.substr(1)
                            : key.ends_with("th") ? key.substr(0, key.size() - 2)
                                                  : "";
   const bool is_range = (word.starts_with("0-") || word.starts_with("1-")) && is_whole_number(word.substr(2));
   return is_whole_number(rank) || is_range || is_listed_word(kRemarks, key);
+}
+
+bool is_plain_measure(const std::string& text) {
+  constexpr std::string_view kMeasures =
+      " # n no count number unit units item items pcs pieces point points credit credits score token tokens request "
+      "requests task tasks job jobs core cores cpu cpus slots seats people dollar dollars euro euros aud brl cad czk "
+      "dkk hkd krw mxn nok nzd pln sek sgd zar btc eth mm cm km mi miles ft metres meters m² m³ m2 m3 g kg lb lbs tons "
+      "tonnes l ml litres liters day days week weeks month months year years °c °f ° deg degrees v w kw wh kwh mwh j "
+      "hz mhz ghz db dbm mph tb pts ";
+  for (const std::string_view divider : {"/", "per ", "PER "})
+    if (const std::size_t at = text.find(divider); at != std::string::npos)
+      return (at == 0 || is_plain_measure(trimmed(text.substr(0, at)))) &&
+             is_plain_measure(trimmed(text.substr(at + divider.size())));
+
+  // A capital `M` or `T` stands for a multiple.
+  return is_listed_word(kMeasures, folded(text)) || text == "m" || text == "t" || is_currency(text) ||
+         is_any_unit(text);
 }
 
 bool has_known_units(QuantityKind kind) {
@@ -185,6 +187,14 @@ ScaledUnit unit_of_plain_numbers(const std::string& written) {
       written));
 }
 
+void require_plain_title(const std::string& title, const UnknownWord& word) {
+  if (!word.is_refused()) return;
+  throw TableError(fmt::format(
+      "`{}` has the unknown word `{}`, which may be a factor; write a factor as in `(1000 EUR)`, or else remove "
+      "the word or give the values' column the unit `(1)` in `columns`",
+      title, word.text));
+}
+
 ResolvedUnit resolve_unit(const UnitStatements& statements) {
   using Origin = ResolvedUnit::Origin;
   const QuantityKind kind = statements.kind;
@@ -195,13 +205,12 @@ ResolvedUnit resolve_unit(const UnitStatements& statements) {
   if (!statements.option_unit.empty() && (statements.option_is_first || !unit))
     return {Origin::stated, statements.option_unit};
 
-  // A number in the title may be a factor of any unit. Another word matters only where the default would apply.
   const auto unknown_word_error = [&] {
     return unknown_unit_error(kind, statements.at,
-                              fmt::format("`{}` has the unknown word `{}`, which may be a unit or a factor",
-                                          statements.title, statements.unknown_word));
+                              fmt::format("`{}` has the unknown word `{}`, which may change what its numbers mean",
+                                          statements.title, statements.unknown_word.text));
   };
-  if (std::ranges::any_of(statements.unknown_word, is_digit)) throw unknown_word_error();
+  if (statements.unknown_word.is_refused()) throw unknown_word_error();
   if (unit) return {Origin::stated, unit->text()};
 
   const CaptionVerdict verdict = unit_of_captions(statements.captions, statements.first_data_line, kind);
@@ -211,7 +220,7 @@ ResolvedUnit resolve_unit(const UnitStatements& statements) {
   if (!verdict.unit.empty()) return {Origin::caption, verdict.unit};
 
   if (statements.default_unit.empty()) return {};
-  if (!statements.unknown_word.empty()) throw unknown_word_error();
+  if (!statements.unknown_word.text.empty()) throw unknown_word_error();
   if (!verdict.unclear.empty())
     throw unknown_unit_error(kind, verdict.unclear_at,
                              fmt::format("the text has `{}`, which may be the unit of the table", verdict.unclear));

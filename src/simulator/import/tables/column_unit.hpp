@@ -1,10 +1,10 @@
 // Decides in which unit the plain numbers of a column are read. A column of times, sizes, rates or shares has its unit
 // from resolve_unit(), whichever reader reads it.
 //
-// Every word of a title must be understood, because no list has all the units that users write. An unknown word is
-// refused if it has a digit (`delay_ms_x10`), or if nothing states the unit (`delay_ticks`). Brackets hold a unit, its
-// factor, or remarks such as `median`. A power of ten before a currency multiplies, whereas `(kEUR)`, `(thousands)`,
-// `($000)` and `(2024 USD)` are refused.
+// Every word of a title must be understood, because no list has all the units and statistics that users write. Only a
+// title that the user has chosen may have other words, as its name, unless they look like a factor or the default unit
+// would apply. Brackets hold a unit, its factor, or remarks such as `median`. A power of ten before a currency
+// multiplies, whereas `(kEUR)`, `(thousands)`, `($000)` and `(2024 USD)` are refused.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "simulator/import/file_report.hpp"
+#include "simulator/import/tables/column.hpp"
 #include "simulator/import/tables/sheet_units.hpp"
 
 namespace conclave {
@@ -41,9 +42,15 @@ std::string unit_in_brackets(QuantityKind kind, const std::string& text);
 /// Whether a word of a title says which values its column has, and nothing about their scale: `median`, `link`.
 bool is_remark_word(const std::string& word);
 
+/// Whether the text names what plain numbers count or measure, without any multiple: `EUR`, `kg` or `EUR/km`.
+bool is_plain_measure(const std::string& text);
+
 /// Returns the unit of costs, counts or facts under a title with this text in brackets: a currency or a common measure
 /// such as `kg`, perhaps with a power of ten. Throws TableError, without a position, for any other unit.
 ScaledUnit unit_of_plain_numbers(const std::string& written);
+
+/// Throws TableError, without a position, if this word of a title above plain numbers may be a factor.
+void require_plain_title(const std::string& title, const UnknownWord& word);
 
 /// What a file and the options say about the unit of one column.
 struct UnitStatements {
@@ -51,7 +58,7 @@ struct UnitStatements {
   std::string title{};  ///< the title, and its place, for messages
   Location at{};
   std::string written{};         ///< the unit in the title, the row of units or `columns`; empty if there is none
-  std::string unknown_word{};    ///< a word of the title that is not understood
+  UnknownWord unknown_word{};    ///< a word of the title that is not understood
   bool may_be_remark = false;    ///< the title is a label too, so an unknown unit yields to that of a caption
   bool counts_steps = false;     ///< `25 fps` is a unit
   std::string option_unit{};     ///< the value of an option such as `time_unit`, if it is set

@@ -231,7 +231,12 @@ class MatrixLayout {
     const SheetRow& row = out_.rows[index];
     if (has_mostly_titles(row)) return true;
     const std::size_t below = out_.rows.size() - index - 1;
-    if (!has_number(row, 0)) return texts_in(row, 1) > 0 && below + 1 != shape_.rows;  // titles such as `x` and `NA`
+    if (!has_number(row, 0)) {
+      // The words `x` and `NA` can be titles or missing values, so the number of rows decides.
+      const auto is_word = [](const std::string& cell) { return is_letter(cell[0]); };
+      if (texts_in(row, 1) > 0) return below + 1 != shape_.rows;
+      return below == shape_.rows && std::ranges::any_of(cells_of(row, 1), is_word);
+    }
     if (below == 0) return false;
     return shape_.square ? is_numeric_header_of_square(index) : is_numeric_header(row, below);
   }

@@ -401,12 +401,8 @@ std::string Table::quantity(const Cell& cell) {
   const bool plain = is_number(*cell.text), needs_unit = !example_unit(kind).empty();
   const std::string& unit = plain && has_known_units(kind) ? unit_of(source).text : source.match.unit;
   if (plain && source.unit_used.empty()) source.unit_used = unit;
-  if (plain && (kind == QuantityKind::number || kind == QuantityKind::integer) &&
-      std::ranges::any_of(source.match.unknown_word, is_digit))
-    throw CellError(
-        source.at,
-        fmt::format("`{}` has the unknown word `{}`, which may be a factor", source.title, source.match.unknown_word),
-        "add `(1)` to its name in `columns` to keep the numbers, or correct the title");
+  if (plain && (kind == QuantityKind::number || kind == QuantityKind::integer))
+    at_cell({.at = source.at}, [&] { require_plain_title(source.title, source.match.unknown_word); });
 
   // An amount of any other kind keeps only the unit in its cell.
   std::string written = at_cell(cell, [&] {
@@ -418,7 +414,7 @@ std::string Table::quantity(const Cell& cell) {
 
 std::uint32_t Table::count(const Cell& cell, std::string_view things, std::uint32_t most) {
   const ColumnMatch& title = cell.source->match;
-  const bool is_plain = is_whole_number(*cell.text) && title.unit.empty() && title.unknown_word.empty();
+  const bool is_plain = is_whole_number(*cell.text) && title.unit.empty() && !title.unknown_word.is_refused();
   const std::string digits = is_plain ? *cell.text : quantity(cell), shown = cut_off(*cell.text, 60);
   if (!is_whole_number(digits))
     throw CellError(cell.at, fmt::format("found `{}`, expected a whole number of {}, 0 or more", shown, things));

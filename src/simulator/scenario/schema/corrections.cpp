@@ -203,12 +203,17 @@ class KeyCorrector {
     const auto shared = static_cast<std::size_t>(std::ranges::mismatch(here_, home.written).in1 - here_.begin());
     // The platform's `speed` applies to all groups. The options of that name are only assumptions.
     if (entry_.key == "speed") return item_around(here_).empty() && item_around(home.written).empty();
-    if (entry_.key == "bandwidth" && !home.missing.empty() && home.missing.back() == "disk") return false;
+    // A disk's `bandwidth` is not that of a link, and a `cost` among the scales is not that of anything.
+    const std::string section = home.missing.empty() ? home.name.substr(home.name.rfind('.') + 1) : home.missing.back();
+    if (section == "scales" || (section == "disk" && entry_.key == "bandwidth")) return false;
     if (has_whole_word(kSectionBoundKeys, entry_.key, ' '))
       return shared == here_.size() && item_around(home.written) == item_around(here_);
     // A section within a component's options, such as a task, says nothing about the group or the platform.
     constexpr std::size_t kComponentDepth = 3;
-    return !is_inside("agents") || here_.size() <= kComponentDepth || shared >= kComponentDepth;
+    if (!is_inside("agents") || here_.size() <= kComponentDepth) return true;
+    // An item of a list says nothing about the other items either.
+    const bool is_item = value_at_path(document_, ValuePath(here_.begin(), here_.end() - 1)).is_list();
+    return shared >= (is_item ? here_.size() : kComponentDepth);
   }
 
   void propose_keys(const KeyHome& home) {

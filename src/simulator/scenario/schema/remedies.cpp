@@ -25,16 +25,36 @@ std::string stacked_hints(const std::string& first, const std::string& second) {
   return first + (first.empty() || second.empty() ? "" : "\n") + second;
 }
 
+/// Returns each number that two texts around a comma can mean. Before three digits, it may separate thousands.
+std::string readings_of_comma(const std::string& whole, const std::string& rest) {
+  const std::size_t digits = std::min(rest.find_first_not_of("0123456789"), rest.size());
+  if (digits != 3 || whole == "0") return fmt::format("`{}.{}`", whole, rest);
+
+  const std::string decimals = rest.substr(0, rest.find_last_not_of('0', digits - 1) + 1);
+  return fmt::format("`{0}{1}` if it separates thousands, or `{0}{2}{3}{4}` if it is a decimal mark", whole, rest,
+                     decimals.empty() ? "" : ".", decimals, rest.substr(digits));
+}
+
+/// Whether a key that is near to a name can be a misspelling of it. A further word, as in `job_duration`, says
+/// something else, and a prefix, as in `no_pre_vote` or `unordered`, may say the opposite.
+bool is_misspelling(std::string key, std::string name) {
+  constexpr std::size_t kSurplusLettersMax = 3;
+  if (key.size() > name.size() + kSurplusLettersMax) return false;
+
+  std::erase(key, '_');
+  std::erase(name, '_');
+  if (key.size() < name.size()) key.swap(name);
+  return key.size() <= name.size() + 1 || !key.ends_with(name);
+}
+
 /// Returns the remedy for a key that a typing mistake has made. Within braces, any text between two commas is a key
 /// without a value.
 std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous) {
   const std::string& key = entry.key;
   if (entry.value.kind != Value::Kind::null || key.empty()) return {};
   if (previous && !previous->value.text.empty() && is_digit(previous->value.text.back()) && is_digit(key[0])) {
-    const std::string& whole = previous->value.text;
-    const bool thousands = std::min(key.find_first_not_of("0123456789"), key.size()) == 3 && whole != "0";
-    return fmt::format("a comma ends the value of `{}`; write `{}{}{}`", previous->key, whole, thousands ? "" : ".",
-                       key);
+    return fmt::format("a comma ends the value of `{}`; write {}", previous->key,
+                       readings_of_comma(previous->value.text, key));
   }
 
   const std::size_t mark = key.find_first_of(":= "), value = key.find_first_not_of(":= ", mark);
@@ -198,15 +218,14 @@ class RemedySearch {
     return hint.empty() && map.find("stack") ? stacked_hints(fault_remedy(entry.key), error.hint) : hint;
   }
 
-  /// Returns the loader's hint for an unknown key, with the meaning of the near key that it names. A key with a further
-  /// word, such as `job_duration`, is no misspelling, so it gets the list of keys.
+  /// Returns the loader's hint for an unknown key, with the meaning of the near key that it names. A key that is no
+  /// misspelling gets the list of keys.
   std::string own_keys_hint(const Diagnostic& error, const std::string& key, const ValuePath& here) const {
-    constexpr std::size_t kSurplusLettersMax = 3;
     for (const KeyHome& home : homes_) {
       if (home.written != here || !home.missing.empty()) continue;
       for (const ParamTable::Param& near : home.table->params()) {
         if (error.hint != fmt::format("did you mean `{}`?", near.name)) continue;
-        if (key.size() <= near.name.size() + kSurplusLettersMax) return stacked_hints(error.hint, key_meaning(near));
+        if (is_misspelling(key, near.name)) return stacked_hints(error.hint, key_meaning(near));
         return "expected one of: " + join_text(home.table->names(), ", ");
       }
     }

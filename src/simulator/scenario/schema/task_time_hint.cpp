@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <variant>
@@ -45,15 +46,38 @@ bool is_work_option(const ParamTable::Param& option) {
   return option.type == ParamType<ComputeSpeed>::name() && !option.name.ends_with("speed");
 }
 
-std::string work_for_time(const std::string& key, const std::string& option, Duration time, const Platform& platform) {
-  const auto speeds = std::visit([](const auto& kind) { return written_host_speeds(kind); }, platform);
-  const ComputeSpeed speed = speeds.empty() ? StarPlatform().speed : *speeds.rbegin();
+/// Returns the speeds of the hosts that may run a task. Groups with a workload only submit tasks, unless all have one.
+/// Returns nothing unless the other groups all have the platform's speed, or all have one `host_speed`.
+std::optional<std::set<ComputeSpeed>> speeds_of_workers(const Value& document, const Platform& platform) {
+  std::set<std::optional<std::string>> of_workers, of_clients;
+  if (const Value* groups = document.find("agents"))
+    for (const Value& group : groups->items) {
+      const Value* own = group.find("host_speed");
+      (group.find("workload") ? of_clients : of_workers).insert(own ? std::optional(own->text) : std::nullopt);
+    }
+
+  const auto& written = of_workers.empty() ? of_clients : of_workers;
+  if (written.empty() || !*written.rbegin())
+    return std::visit([](const auto& kind) { return written_host_speeds(kind); }, platform);
+  if (ComputeSpeed speed; written.size() == 1 && !parse(**written.begin(), speed)) return std::set{speed};
+  return std::nullopt;
+}
+
+std::string work_for_time(const std::string& key, const std::string& option, Duration time,
+                          const std::optional<std::set<ComputeSpeed>>& speeds) {
+  if (!speeds)
+    return fmt::format(
+        "a task's time depends on `host_speed`, which differs between the agents; write `{}` as the time "
+        "multiplied by the speed that you have in mind, such as `500Mf` for 2s at 250Mf",
+        option);
+
+  const ComputeSpeed speed = speeds->empty() ? StarPlatform().speed : *speeds->rbegin();
   __extension__ const auto work = static_cast<unsigned __int128>(time.count()) * speed.flops / 1'000'000'000;
   if (work > UINT64_MAX) return {};
 
   return fmt::format("replace `{}` with `{}: {}`, which takes {} on {} of {}", key, option,
                      text(ComputeSpeed{static_cast<std::uint64_t>(work)}), text(time),
-                     speeds.size() > 1 ? "the fastest hosts, with cores" : "a core", text(speed));
+                     speeds->size() > 1 ? "the fastest hosts, with cores" : "a core", text(speed));
 }
 
 }  // namespace
@@ -71,7 +95,7 @@ std::string task_time_hint(const Diagnostic& error, const Value& document, const
       Duration time{};
       if (is_mistake &&
           (!parse(entry.value.text, time) || (entry.key == "seconds" && !parse(entry.value.text + "s", time))))
-        return work_for_time(entry.key, option.name, time, platform);
+        return work_for_time(entry.key, option.name, time, speeds_of_workers(document, platform));
     }
   }
   return {};

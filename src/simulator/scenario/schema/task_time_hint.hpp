@@ -8,7 +8,7 @@
 
 namespace conclave {
 
-/// Returns a hint with the entry that takes the written time on the platform's hosts. It is empty unless the error is
+/// Returns a hint with the entry that takes the written time on the workers' hosts. It is empty unless the error is
 /// about such a time in this home.
 std::string task_time_hint(const Diagnostic& error, const Value& document, const KeyHome& home,
                            const Platform& platform);

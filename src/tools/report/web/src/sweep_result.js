@@ -17,8 +17,8 @@ const METRICS_NAMED_MAX = 6;
 const REASONS_NAMED_MAX = 6;
 const NO_PAIR = [0, null, null, ""];
 
-/** Returns 1 or -1 if a paired difference lies above or below 0, with its whole interval if it has one; otherwise 0. */
-const signOf = ({ low, high }) => Number(low > 0) - Number(high < 0);
+/** Returns 1 or -1 if a paired difference has an interval that lies above or below 0; otherwise 0. */
+const signOf = ({ hasInterval, low, high }) => (hasInterval ? Number(low > 0) - Number(high < 0) : 0);
 
 /** All that the sweep file names. The parts of a latency count as their total. */
 const declaredOf = (sweep) => [...numbersOf(sweep), ...sweep.totals, ...sweep.unmeasured, ...sweep.series];
@@ -49,7 +49,8 @@ function pairedState(sweep, metric, row) {
     .map((stored, i) => estimateOf(stored, i === 0 ? metric.factor : 0.01))
     .map((estimate) => ({ ...estimate, marks: joinedMarks(sweep, [estimate, ...sides]) }));
   const state = { metric, point, baseline, difference, change };
-  if (difference.mean !== null) return { ...state, sign: signOf(difference) };
+  if (difference.mean !== null)
+    return difference.hasInterval ? { ...state, sign: signOf(difference) } : { ...state, reason: "too few seeds for a confidence interval" };
 
   const [own, first] = [point, baseline].map((each) => absenceOf(sweep, metric, each));
   if (own !== first) return { ...state, reason: designNames(sweep, row).map((name, i) => [own, first][i] && `${[own, first][i]} (${name})`).filter(Boolean).join("; ") };
@@ -99,28 +100,38 @@ function partSentence(sweep, total, rows) {
   return largest && `The part that differs most is ${largest.part.replaceAll("_", " ")}.`;
 }
 
-/** Says where the metric of one design is lower or higher than that of the first. `rows` are all of that design. */
-function designSentences(sweep, metric, rows) {
-  const states = rows.map((row) => pairedState(sweep, metric, row));
-  const clauses = [-1, 1, 0].map((sign) => states.filter((state) => state.sign === sign)).filter((some) => some.length > 0)
-    .map((some) => `${some[0].sign ? differenceText(metric, some) : "not clearly different"}${whereText(sweep, some, states)}`);
-  const [design, first] = designNames(sweep, rows[0]);
-  return [clauses.length > 0 && `With ${design} instead of ${first}, ${metric.label} is ${clauses.join(", and ")}.`, partSentence(sweep, metric, rows)];
-}
+/** The states of each metric in some rows. */
+const statesOf = (sweep, metrics, rows) => metrics.map((metric) => rows.map((row) => pairedState(sweep, metric, row)));
 
-/** The `sentences` about the first metric in which the designs differ, and the `metrics` that they name. */
-function designResult(sweep, rows, byMetric) {
-  const ofParts = partsOf(sweep).map((part) => rows.map((row) => pairedState(sweep, part, row)));
-  const states = [...byMetric, ...ofParts].find((own) => own.some(({ sign }) => sign));
-  if (!states) return denial(byMetric, 1, "clearly between the designs");
+/** The states of the first metric, or else the first part, that differs in these rows. */
+const firstDiffering = (sweep, rows) => statesOf(sweep, [...declaredOf(sweep), ...partsOf(sweep)], rows).find((states) => states.some(({ sign }) => sign));
+
+/** Says where the first metric in which one design differs is lower or higher than in the first design. `rows` are all of that design. */
+function comparison(sweep, rows) {
+  const [design, first] = designNames(sweep, rows[0]);
+  const opening = `With ${design} instead of ${first},`;
+  const states = firstDiffering(sweep, rows);
+  if (!states) {
+    const { metrics, sentences: [sentence] } = denial(statesOf(sweep, declaredOf(sweep), rows), 1, "clearly");
+    return { metrics, sentences: [sentence && `${opening} ${sentence}`] };
+  }
 
   const [{ metric }] = states;
-  const { shown, notice } = cut(grouped(rows, (row) => designNames(sweep, row).join()), DESIGNS_NAMED_MAX, "comparisons", "The table has all.");
-  return { metrics: [metric], sentences: [...shown.flatMap((own) => designSentences(sweep, metric, own)), notice,
-    states.some(({ reason, difference }) => !reason && !difference.hasInterval) && "Some differences have too few seeds for a confidence interval."] };
+  const clauses = [-1, 1, 0].map((sign) => states.filter((state) => state.sign === sign)).filter((some) => some.length > 0)
+    .map((some) => `${some[0].sign ? differenceText(metric, some) : "not clearly different"}${whereText(sweep, some, states)}`);
+  return { metrics: [metric], sentences: [`${opening} ${metric.label} is ${clauses.join(", and ")}.`, partSentence(sweep, metric, rows)] };
 }
 
-/** The same for the lowest and the highest point of the first metric that varies. */
+/** The `sentences` about each design, and the `metrics` that they name. */
+function designResult(sweep, rows, byMetric) {
+  if (!firstDiffering(sweep, rows)) return denial(byMetric, 1, "clearly between the designs");
+
+  const { shown, notice } = cut(grouped(rows, (row) => designNames(sweep, row).join()), DESIGNS_NAMED_MAX, "comparisons", "The table has all.");
+  const results = shown.map((own) => comparison(sweep, own));
+  return { metrics: results.flatMap(({ metrics }) => metrics), sentences: [...results.flatMap(({ sentences }) => sentences), notice] };
+}
+
+/** The same about the lowest and the highest point of the first metric that varies. */
 function rangeResult(sweep, byMetric) {
   const metric = [...declaredOf(sweep), ...partsOf(sweep)].find(({ varies }) => varies);
   if (!metric) return denial(byMetric, 2, "between the points");
@@ -165,8 +176,9 @@ function differenceColumns(sweep, states) {
     h("span", { class: signOf(estimate) ? null : "quiet" }, `${estimate.mean > 0 ? "+" : ""}${markedText(estimate)}${remark}`);
   const show = (row) => {
     const { point, baseline, difference, reason } = states[row];
-    if (reason) return h("span", { class: "quiet", title: reason }, `not compared ${difference.marks}`.trim());
+    if (difference.mean === null) return h("span", { class: "quiet", title: reason }, `not compared ${difference.marks}`.trim());
     const runs = Math.max(...[point, baseline].map((each) => sweep.runsByPoint[each].length));
+    if (reason) return cell(difference, " (not compared)");
     return cell(difference, difference.size < runs ? ` (${counted(difference.size, "pair")})` : "");
   };
 
@@ -180,13 +192,13 @@ function differenceColumns(sweep, states) {
 /** `rows` are those of report_sweep_data.cpp. */
 export function differenceSection(sweep, rows) {
   const metrics = [...sweep.totals, ...sweep.metrics.filter((metric) => !metric.entry_of), ...sweep.unmeasured];
-  const byMetric = metrics.map((metric) => rows.map((row) => pairedState(sweep, metric, row)));
+  const byMetric = statesOf(sweep, metrics, rows);
   const columns = byMetric.map((states) => differenceColumns(sweep, states));
   const equal = columns.filter(([{ onlyInCsv }]) => onlyInCsv).map(([{ name }]) => name);
   const baselineName = ({ point, baseline }) => pointName(varyingAmong(sweep, [point, baseline]), baseline);
   const shown = byMetric.flatMap((states) => [...states.map(({ difference }) => difference), ...(hasChanges(states) ? states.map(({ change }) => change) : [])]);
   return section("Differences between designs",
-    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval and the marks of both designs. It is grey if the interval includes 0.",
+    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval and the marks of both designs. It is grey unless it has an interval that excludes 0.",
       equal.length > 0 && ` The designs are equal in: ${equal.join(", ")}.`),
     table([...sweep.parameterColumns((row) => rows[row].point), { name: "baseline", value: (row) => baselineName(rows[row]), onlyInCsv: true }, ...columns.flat()],
       [...rows.keys()], "differences"),
