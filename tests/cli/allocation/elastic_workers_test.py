@@ -139,11 +139,11 @@ class ElasticWorkers(AllocationTest):
         self.assertAlmostEqual(24 + 30 + 10, latency_s(self.run_document(document)), delta=1)
 
     def test_a_new_root_takes_busy_workers_for_ready(self):
-        """Member 2 is elected, and ends its task as the root. Member 1 is still warm at 9 s, and member 3 needs a start."""
+        """Member 2 is elected, and gives up its task. Member 1 takes that at 7 s without a start, and member 3 needs one."""
         faults = [{"behaviour": "crash", "agents": "member[0]", "at": "5s"}]
         document = self.logged([(1, 4), (1.5, 10), (9, 5), (10, 1)], 3, {**elastic(0, 2, 3), "heartbeat": "100ms"}, faults=faults)
         outcome = self.run_document(document)["outcome"]["hierarchy"]
-        self.assertEqual([("member[1]", 3), ("member[2]", 3.5), ("member[1]", 9), ("member[3]", 12)],
+        self.assertEqual([("member[1]", 3), ("member[2]", 3.5), ("member[1]", 7), ("member[3]", 9), ("member[3]", 14)],
                          [(each["member"], round(each["started_ns"] / 1e9, 1)) for each in outcome["executions"]])
         self.assertEqual(3, outcome["pool"]["starts"])
 

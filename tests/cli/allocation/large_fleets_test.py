@@ -35,10 +35,12 @@ class LargeFleets(AllocationTest):
         self.assertEqual(100, self.run_document(document)["outcome"]["hierarchy"]["job_ends"]["refused"])
 
     def test_jobs_beside_others_are_predicted_in_a_large_group(self):
-        for options in {}, {"scheduler": "backfill"}, {"elastic": {"start_up": "20s", "keep_alive": "60s"}}:
+        """A forecast does not know which starting worker a waiting task will take, so it is coarser for a pool."""
+        pool = {"elastic": {"start_up": "20s", "keep_alive": "60s"}}
+        for options, error in ({}, 0.05), ({"scheduler": "backfill"}, 0.05), (pool, 0.1):
             with self.subTest(options):
                 self.assert_predicted(short_hierarchy(200, {"heartbeat": "20s", **options}, {"tasks": 4, "work": "60Gf"},
-                                                      {"requests": 40, "every": "2s"}), 0.05)
+                                                      {"requests": 40, "every": "2s"}), error)
 
     def test_a_job_behind_a_large_one_is_predicted_to_wait(self):
         document = short_hierarchy(200, {"heartbeat": "20s"}, {"tasks": 4000, "work": "10Gf"}, ONE_JOB)
