@@ -35,16 +35,28 @@ class LargeFleets(AllocationTest):
         self.assertEqual(100, self.run_document(document)["outcome"]["hierarchy"]["job_ends"]["refused"])
 
     def test_jobs_beside_others_are_predicted_in_a_large_group(self):
-        for options in {}, {"scheduler": "backfill"}, {"elastic": {"start_up": "20s", "keep_alive": "60s"}}:
+        """A forecast does not know which starting worker a waiting task will take, so it is coarser for a pool."""
+        pool = {"elastic": {"start_up": "20s", "keep_alive": "60s"}}
+        for options, error in ({}, 0.05), ({"scheduler": "backfill"}, 0.05), (pool, 0.1):
             with self.subTest(options):
                 self.assert_predicted(short_hierarchy(200, {"heartbeat": "20s", **options}, {"tasks": 4, "work": "60Gf"},
-                                                      {"requests": 40, "every": "2s"}), 0.05)
+                                                      {"requests": 40, "every": "2s"}), error)
 
     def test_a_job_behind_a_large_one_is_predicted_to_wait(self):
         document = short_hierarchy(200, {"heartbeat": "20s"}, {"tasks": 4000, "work": "10Gf"}, ONE_JOB)
         document["agents"].append(group("small", 1, "job_owner", {"job": {"tasks": 2, "work": "10Gf"}},
                                         workload={"requests": 1, "start": "15s"}))
         self.assert_predicted(document, 0.1)
+
+    def test_a_large_group_predicts_the_wait_for_cores_memory_and_slices(self):
+        for first, second in (({"work": "90Gf", "cores": 3}, {"cores": 4}), ({"work": "30Gf", "memory": "8GB"}, {"memory": "4GB"}),
+                              ({"work": "120Gf", "cores": 4, "time_slice": "100ms"}, {"priority": 5})):
+            with self.subTest(second):
+                document = short_hierarchy(200, {"structure": "flat", "heartbeat": "20s", "memory": "8GB"},
+                                           {"tasks": 199, **first}, ONE_JOB, platform={"star": {"cores": 4}})
+                document["agents"].append(group("late", 1, "job_owner", {"job": {"tasks": 1, "work": "1Gf", **second}},
+                                                workload={"requests": 1, "start": "10s"}))
+                self.assert_predicted(document, 0.1)
 
     def test_backfilling_sees_the_whole_queue(self):
         document = short_hierarchy(2, {"scheduler": "backfill", "heartbeat": "10s"},
