@@ -82,8 +82,8 @@ void FairLink::prefetch() const {
   prefetch_bytes(bodies_.data(), sizeof(Body));
   prefetch_bytes(free_.data());
   prefetch_bytes(lowest_.turns.data(), 2 * sizeof(Turn));
-  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.sharing.data()) : paced_ends_.data());
-  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.changed.data()) : paced_rates_.data());
+  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.sharing.data()) : lowest_.paced_ends.data());
+  prefetch_bytes(gives_estimates_ ? static_cast<const void*>(lowest_.changed.data()) : lowest_.paced_rates.data());
 }
 
 bool FairLink::is_contended(std::uint8_t priority) const {
@@ -111,18 +111,29 @@ void FairLink::spend(Duration step, bool reaches_turn) {
   };
 
   Level& top = level(top_);
+  const std::uint64_t rate = spare();
+  pause(top_, step);
   if (top.weight == 0) {
-    unused_ += work_at(spare());
-    work_left_ -= work_at(reserved_);
-    note_busy(work_at(reserved_));
+    top.owed = reaches_turn ? 0 : std::max<Tag>(top.owed - work_at(rate), 0);
+    unused_ += work_at(rate);
+    work_left_ -= work_at(capacity_ - rate);
+    note_busy(work_at(capacity_ - rate));
     return;
   }
 
-  top.virtual_time =
-      reaches_turn ? top.turns.front().tag : top.virtual_time + share_of_work(work_at(spare()), top.weight);
+  top.virtual_time = reaches_turn ? top.turns.front().tag : top.virtual_time + share_of_work(work_at(rate), top.weight);
   work_left_ -= work_at(capacity_);
   busy_ += Tag{step.count()} << kTagBits;
-  if (top_ > 0) paused_ += step;
+}
+
+/// Stops the paced bodies of so many of the lowest priorities for a time.
+void FairLink::pause(std::uint8_t priorities, Duration step) {
+  for (std::uint8_t priority = 0; priority < priorities; priority++) {
+    Level& of = level(priority);
+    if (of.paced == 0) continue;
+    of.paused += step;
+    if (priority > 0) of.owed += Tag{step.count()} * of.reserved >> (kRateBits - kTagBits);
+  }
 }
 
 void FairLink::note_busy(Tag work) {
@@ -131,9 +142,12 @@ void FairLink::note_busy(Tag work) {
 
 void FairLink::occupy_until(Time until) {
   CONCLAVE_ASSERT(until >= clock_);
-  if (paced_ > 0) paused_ += until - clock_;
-  clock_ = until;
+  const Duration step = until - std::exchange(clock_, until);
+  if (paced_ == 0) return follow_rate();
+
+  pause(static_cast<std::uint8_t>(highest() + 1), step);
   follow_rate();
+  find_top();
 }
 
 std::uint64_t FairLink::capacity_at(SerialisationRate rate) const {
@@ -152,24 +166,30 @@ void FairLink::follow_rate() {
   share_fastest();
 }
 
+Duration FairLink::time_for(Tag work, std::uint64_t rate) {
+  if (work <= 0) return {};
+  const Wide scaled = static_cast<Wide>(work) << (kRateBits - kTagBits);
+  const Wide ns = rate == kReference ? (scaled + kReference / 2) >> kRateBits
+                                     : (scaled + rate / 2) / std::max<std::uint64_t>(rate, 1);
+  return Duration(static_cast<std::int64_t>(std::clamp<Wide>(ns, 1, nanoseconds(kFarFuture))));
+}
+
 Duration FairLink::time_until(const Level& of, Tag tag) const {
-  const Wide work = static_cast<Wide>(std::max<Tag>(tag - of.virtual_time, 0)) * std::max<std::uint64_t>(of.weight, 1)
-                    << (kRateBits - kTagBits);
-  const std::uint64_t rate = std::max<std::uint64_t>(spare(), 1);
-  if (work == 0) return {};
-  const Wide ns =
-      std::max<Wide>(rate == kReference ? (work + kReference / 2) >> kRateBits : (work + rate / 2) / rate, 1);
-  return Duration(static_cast<std::int64_t>(std::min<Wide>(ns, nanoseconds(kFarFuture))));
+  return time_for((tag - of.virtual_time) * std::max<std::uint64_t>(of.weight, 1), spare());
 }
 
 Duration FairLink::time_to_turn() const {
   const Level& top = level(top_);
-  return top.weight == 0 ? Duration::max() : time_until(top, top.turns.front().tag);
+  if (top.weight > 0) return time_until(top, top.turns.front().tag);
+  return top.owed > 0 ? time_for(top.owed, spare()) : Duration::max();
 }
 
 Duration FairLink::time_to_paced_end() const {
-  if (paced_ == 0 || top_ > 0) return Duration::max();
-  return Time(Duration(paced_ends_.front().key)) + paused_ - clock_;
+  Duration least = Duration::max();
+  for (std::uint8_t priority = top_; priority <= highest(); priority++)
+    if (const Level& of = level(priority); of.paced > 0)
+      least = std::min(least, Time(Duration(of.paced_ends.front().key)) + of.paused - clock_);
+  return least;
 }
 
 Time FairLink::next_due() const {
@@ -182,22 +202,24 @@ Time FairLink::next_due() const {
 
 /// Begins and ends the bodies that are due. Afterwards each level has sharing bodies, a due packet, or no turns.
 void FairLink::settle() {
-  while (paced_ > 0 && Time(Duration(paced_ends_.front().key)) + paused_ <= clock_) {
-    const Mark ended = pop_from_heap(paced_ends_);
+  for (std::size_t i = higher_.size(); i > 0; i--) settle(higher_[i - 1]);
+  settle(lowest_);
+  find_top();
+}
+
+void FairLink::find_top() {
+  top_ = highest();
+  while (top_ > 0 && level(top_).turns.empty() && level(top_).owed == 0) top_--;
+}
+
+void FairLink::settle(Level& of) {
+  while (of.paced > 0 && Time(Duration(of.paced_ends.front().key)) + of.paused <= clock_) {
+    const Mark ended = pop_from_heap(of.paced_ends);
     if (bodies_[ended.id].version != ended.version) continue;
     suspend(ended.id);
     finish(ended.id);
   }
 
-  settle(lowest_);
-  top_ = 0;
-  for (std::size_t i = 0; i < higher_.size(); i++) {
-    settle(higher_[i]);
-    if (!higher_[i].turns.empty()) top_ = static_cast<std::uint8_t>(i + 1);
-  }
-}
-
-void FairLink::settle(Level& of) {
   while (!of.turns.empty()) {
     const Turn turn = of.turns.front();
     const bool is_void = !turn.is_packet() && bodies_[turn.id].version != turn.version;
@@ -239,18 +261,17 @@ void FairLink::add_packet(Tag after, std::uint32_t item, std::uint8_t priority) 
   settle();
 }
 
-void FairLink::pop_packet() {
-  Level& top = level(top_);
-  CONCLAVE_ASSERT(top.turns.front().is_packet());
-  pop_from_heap(top.turns);
-  top.packets--;
+void FairLink::pop_packet(std::uint8_t priority) {
+  Level& of = level(priority);
+  CONCLAVE_ASSERT(of.turns.front().is_packet());
+  pop_from_heap(of.turns);
+  of.packets--;
   packets_left_--;
   settle();
 }
 
 void FairLink::remove_packets_if(const std::function<bool(std::uint32_t)>& is_removed) {
-  const auto highest = static_cast<std::uint8_t>(higher_.size());
-  for (std::uint8_t priority = 0; priority <= highest; priority++) {
+  for (std::uint8_t priority = 0; priority <= highest(); priority++) {
     Level& of = level(priority);
     const auto removed = static_cast<std::uint32_t>(
         std::erase_if(of.turns, [&](const Turn& turn) { return turn.is_packet() && is_removed(turn.id); }));
@@ -263,8 +284,7 @@ void FairLink::remove_packets_if(const std::function<bool(std::uint32_t)>& is_re
 
 std::vector<std::uint32_t> FairLink::packets() const {
   std::vector<std::uint32_t> items;
-  const auto highest = static_cast<std::uint8_t>(higher_.size());
-  for (std::uint8_t priority = 0; priority <= highest; priority++)
+  for (std::uint8_t priority = 0; priority <= highest(); priority++)
     for (const Turn& turn : level(priority).turns)
       if (turn.is_packet()) items.push_back(turn.id);
   return items;
@@ -362,20 +382,22 @@ void FairLink::make_up(Body& body, Tag most) {
 /// Paces a body if that needs less than an equal share, and otherwise lets it share.
 void FairLink::place(BodyId id) {
   Body& body = bodies_[id];
+  Level& of = level(body.priority);
   const Duration lasts = body.until - clock_;
-  const bool may_pace = body.open == body.weight && body.priority == 0 && lasts > Duration::zero();
+  const bool may_pace = body.open == body.weight && lasts > Duration::zero();
   const Wide rate =
       may_pace ? ((static_cast<Wide>(body.rest) << (kRateBits - kTagBits)) + lasts.count() - 1) / lasts.count() : 0;
 
-  if (may_pace && rate * (lowest_.weight + body.weight) < capacity_ - reserved_) {
+  if (may_pace && rate * (of.weight + body.weight) < spare(body.priority)) {
     body.state = State::paced;
     body.rate = static_cast<std::uint64_t>(rate);
-    body.end = nanoseconds(body.until - paused_);
+    body.end = nanoseconds(body.until - of.paused);
     body.unused_before = unused_;
-    reserved_ += body.rate * body.weight;
+    of.reserved += body.rate * body.weight;
+    of.paced++;
     paced_++;
-    mark(paced_ends_, static_cast<std::int64_t>(body.end), id);
-    mark(paced_rates_, -static_cast<std::int64_t>(body.rate), id);
+    mark(of.paced_ends, static_cast<std::int64_t>(body.end), id);
+    mark(of.paced_rates, -static_cast<std::int64_t>(body.rate), id);
   } else {
     share(id);
   }
@@ -395,36 +417,43 @@ void FairLink::share(BodyId id) {
   of.sharing.push_back(id);
 }
 
-/// Lets the paced bodies share that have more than an equal share.
+/// Lets the paced bodies share that have more than an equal share of what the higher priorities leave.
 void FairLink::share_fastest() {
-  while (paced_ > 0 && static_cast<Wide>(-paced_rates_.front().key) * lowest_.weight + reserved_ > capacity_) {
-    const Mark fastest = pop_from_heap(paced_rates_);
-    if (bodies_[fastest.id].version != fastest.version) continue;
-    suspend(fastest.id);
-    share(fastest.id);
+  std::uint64_t left = capacity_;
+  for (int priority = highest(); paced_ > 0 && priority >= 0; priority--) {
+    Level& of = level(static_cast<std::uint8_t>(priority));
+    while (of.paced > 0 && static_cast<Wide>(-of.paced_rates.front().key) * of.weight + of.reserved > left) {
+      const Mark fastest = pop_from_heap(of.paced_rates);
+      if (bodies_[fastest.id].version != fastest.version) continue;
+      suspend(fastest.id);
+      share(fastest.id);
+    }
+    CONCLAVE_ASSERT(of.reserved <= left);
+    left -= of.reserved;
   }
-  CONCLAVE_ASSERT(reserved_ <= capacity_);
 }
 
 FairLink::Tag FairLink::paced_rest(const Body& body) const {
-  const Tag lasts = std::max<Tag>(body.end + paused_.count() - nanoseconds(clock_), 0);
+  const Tag lasts = std::max<Tag>(body.end + level(body.priority).paused.count() - nanoseconds(clock_), 0);
   return std::clamp<Tag>(lasts * body.rate >> (kRateBits - kTagBits), 1, body.rest);
 }
 
 /// Takes a paced or sharing body out of service, and leaves its remaining work in `rest`.
 void FairLink::suspend(BodyId id) {
   Body& body = bodies_[id];
+  Level& of = level(body.priority);
   body.version++;
   if (body.state == State::paced) {
     body.rest = paced_rest(body);
-    reserved_ -= body.rate * body.weight;
-    if (--paced_ > 0) return;
-    paced_ends_.clear();
-    paced_rates_.clear();
+    of.reserved -= body.rate * body.weight;
+    paced_--;
+    if (--of.paced > 0) return;
+    of.owed = 0;
+    of.paced_ends.clear();
+    of.paced_rates.clear();
     return;
   }
 
-  Level& of = level(body.priority);
   body.rest = std::max<Tag>(body.end - of.virtual_time, 1);
   of.weight -= body.weight;
   if (!gives_estimates_) return;
@@ -467,8 +496,7 @@ void FairLink::remove_bodies_if(const std::function<bool(BodyId, std::uint32_t)>
 }
 
 void FairLink::retag(const std::function<Tag(Tag, BodyId, std::uint32_t)>& tag_of) {
-  const auto highest = static_cast<std::uint8_t>(higher_.size());
-  for (std::uint8_t priority = 0; priority <= highest; priority++) {
+  for (std::uint8_t priority = 0; priority <= highest(); priority++) {
     std::vector<Turn>& turns = level(priority).turns;
     for (Turn& turn : turns) {
       if (turn.is_packet()) {
@@ -516,6 +544,9 @@ void FairLink::note_change(BodyId id) {
 }
 
 bool FairLink::has_share_changed() const {
+  // A hold follows each packet, and is too short for a revision of the bodies below it.
+  if (level(top_).is_holding()) return false;
+
   const std::uint64_t weight = level(top_).weight;
   if (weight == 0 || (weight == told_weight_ && spare() == told_spare_)) return top_ != told_top_;
 
@@ -529,21 +560,23 @@ const std::vector<FairLink::Estimate>& FairLink::take_estimates() {
   estimates.clear();
 
   Level& top = level(top_);
-  if (top_ != told_top_) {
-    // The bodies of lower priorities have stopped, or go on.
-    for (const BodyId id : bodies())
-      if (bodies_[id].estimates > 0) estimate(id, estimates);
-  }
   if (has_share_changed()) {
+    if (top_ != told_top_) {
+      // The bodies of lower priorities have stopped, or go on.
+      for (const BodyId id : bodies())
+        if (bodies_[id].estimates > 0) estimate(id, estimates);
+    }
     told_weight_ = top.weight;
     told_spare_ = spare();
     told_top_ = top_;
     top.changed.insert(top.changed.end(), top.sharing.begin(), top.sharing.end());
   }
 
-  for (const BodyId id : top.changed)
-    if (bodies_[id].priority == top_) estimate(id, estimates);
-  top.changed.clear();
+  for (std::uint8_t priority = top_; priority <= highest(); priority++) {
+    for (const BodyId id : level(priority).changed)
+      if (bodies_[id].priority == priority) estimate(id, estimates);
+    level(priority).changed.clear();
+  }
   return estimates;
 }
 
@@ -552,8 +585,8 @@ void FairLink::estimate(BodyId id, std::vector<Estimate>& estimates) {
   if (body.state != State::sharing && body.state != State::paced) return;
 
   const bool is_paced = body.state == State::paced;
-  const Time passed = is_paced ? Time(Duration(static_cast<std::int64_t>(body.end))) + paused_
-                               : clock_ + time_until(level(body.priority), body.end);
+  const Time passed = is_paced ? Time(Duration(static_cast<std::int64_t>(body.end))) + level(body.priority).paused
+                               : time_of(body.end, body.priority);
   const bool has_stopped = body.priority < top_;
   const Time until = std::min(has_stopped ? clock_ + kLongestDuration : std::max(body.until, passed), kFarFuture);
 
@@ -572,7 +605,12 @@ void FairLink::estimate(BodyId id, std::vector<Estimate>& estimates) {
 // Figures.
 
 Time FairLink::time_of(Tag tag, std::uint8_t priority) const {
-  return std::min(clock_ + time_until(level(priority), tag), kFarFuture);
+  const Level& of = level(priority);
+  Duration lasts = time_until(of, tag);
+
+  // The paced bodies of higher priorities can leave almost no share, but only until their work is done.
+  if (paced_ > of.paced) lasts = std::min(lasts, time_for(std::max(work_left_, tag - of.virtual_time), capacity_));
+  return std::min(clock_ + lasts, kFarFuture);
 }
 
 std::uint64_t FairLink::bytes_until(Tag tag, std::uint8_t priority, Time now) const {
@@ -599,13 +637,15 @@ Duration FairLink::take_busy_time() {
 /// A link without waiting packets is advanced only by inputs, so its bodies may have ended since.
 FairLink::Outlook FairLink::outlook(Time until) const {
   if (bodies_left_ == 0) return {};
-  const bool is_paced = level(top_).weight == 0 && reserved_ > 0;
+  const auto has_no_sharing = [](const Level& of) { return of.weight == 0; };
+  const std::uint64_t reserved = capacity_ - spare(0);
+  const bool is_paced = reserved > 0 && has_no_sharing(lowest_) && std::ranges::all_of(higher_, has_no_sharing);
 
   Outlook ahead{{}, std::min(clock_, until)};
   for (Tag work = work_left_; work > 0 && ahead.ends < until;) {
     const LinkRate::Period period = rate_.at(ahead.ends + offset_);
     const Time ends = period.until == kNever ? until : std::min(until, period.until - offset_);
-    const std::uint64_t capacity = capacity_at(period.rate), rate = is_paced ? std::min(reserved_, capacity) : capacity;
+    const std::uint64_t capacity = capacity_at(period.rate), rate = is_paced ? std::min(reserved, capacity) : capacity;
     const Tag needs = (work << (kRateBits - kTagBits)) / rate,
               lasts = std::min<Tag>(needs, (ends - ahead.ends).count());
 

@@ -5,8 +5,9 @@
 // All other bodies *share* the rest on one virtual clock (Parekh and Gallager 1993). A *tag* is a time on that clock.
 // The owner keeps one for each pair: the tag from which the next byte of that pair may pass.
 //
-// Each priority has its own virtual clock, and stops those below it. Only bodies of priority 0 are paced. A body of
-// weight m stands for the bodies of m pairs that have the same tag.
+// Each priority has its own virtual clock. Its packets and sharing bodies stop the priorities below it, and its paced
+// bodies leave them the rest of the rate. After a pause, these bodies also hold the lower priorities back until they
+// could have made up for it. A body of weight m stands for the bodies of m pairs that have the same tag.
 //
 // The owner calls advance() before each input, and serve() at next_due(). An input takes amortised logarithmic time.
 #pragma once
@@ -110,7 +111,8 @@ class FairLink {
 
       if (due > clock_) advance(due);
       if (has_due_packet()) {
-        if (pass(level(top_).turns.front().id)) pop_packet();
+        const std::uint8_t priority = top_;
+        if (pass(level(priority).turns.front().id)) pop_packet(priority);
       } else if (has_estimates()) {
         for (const Estimate& estimate : take_estimates()) tell(estimate);
       }
@@ -149,7 +151,7 @@ class FairLink {
   enum class State : std::uint8_t { free, waiting, sharing, paced, done };
   struct Body {
     Tag rest = 0;           ///< Its work when it was last placed.
-    Tag end = 0;            ///< Its tag while it waits or shares, and a time without `paused_` while it is paced.
+    Tag end = 0;            ///< Its tag while it waits or shares, and a time without the pauses while it is paced.
     Tag unused_before = 0;  ///< The value of `unused_` when it was last paced.
     Time until{};
     Time told{};  ///< The `until` of its latest estimate.
@@ -195,18 +197,37 @@ class FairLink {
     std::vector<Turn> turns;
     std::vector<BodyId> sharing;  ///< It is kept only for estimates, as is the next list.
     std::vector<BodyId> changed;
+
+    std::uint32_t paced = 0;
+    std::uint64_t reserved = 0;  ///< The total rate of the paced bodies.
+    Duration paused{};           ///< The time that packets and higher priorities have taken from them.
+    Tag owed = 0;                ///< The work that they have missed in it. Priority 0 holds nobody back, and has none.
+    std::vector<Mark> paced_ends;
+    std::vector<Mark> paced_rates;
+
+    /// True if it stops the lower priorities only for what it is owed.
+    bool is_holding() const { return owed > 0 && weight == 0; }
   };
 
   const Level& level(std::uint8_t priority) const { return priority == 0 ? lowest_ : higher_level(priority); }
   Level& level(std::uint8_t priority) { return priority == 0 ? lowest_ : higher_level(priority); }
   const Level& higher_level(std::uint8_t priority) const;
   Level& higher_level(std::uint8_t priority);
-  std::uint64_t spare() const { return top_ > 0 ? capacity_ : capacity_ - reserved_; }
+  std::uint8_t highest() const { return static_cast<std::uint8_t>(higher_.size()); }
+  /// The rate that the paced bodies of this priority and of the higher ones leave.
+  std::uint64_t spare(std::uint8_t priority) const {
+    std::uint64_t rate = capacity_;
+    for (; priority <= highest(); priority++) rate -= level(priority).reserved;
+    return rate;
+  }
+  std::uint64_t spare() const { return spare(top_); }
+  static Duration time_for(Tag work, std::uint64_t rate);
   Duration time_until(const Level& of, Tag tag) const;
   std::uint64_t bytes_of(Tag work) const;
   Duration time_to_turn() const;
   Duration time_to_paced_end() const;
   void spend(Duration step, bool reaches_turn);
+  void pause(std::uint8_t priorities, Duration step);
   void note_busy(Tag work);
   std::uint64_t capacity_at(SerialisationRate rate) const;
   void follow_rate();
@@ -216,7 +237,8 @@ class FairLink {
     const Level& top = level(top_);
     return top.packets > 0 && top.turns.front().tag <= top.virtual_time;
   }
-  void pop_packet();
+  void pop_packet(std::uint8_t priority);
+  void find_top();
   void settle();
   void settle(Level& of);
 
@@ -233,7 +255,10 @@ class FairLink {
 
   bool has_share_changed() const;
   bool has_estimates() const {
-    return gives_estimates_ && bodies_left_ > 0 && (!level(top_).changed.empty() || has_share_changed());
+    if (!gives_estimates_ || bodies_left_ == 0) return false;
+    for (std::uint8_t priority = top_; priority <= highest(); priority++)
+      if (!level(priority).changed.empty()) return true;
+    return has_share_changed();
   }
   const std::vector<Estimate>& take_estimates();
   void estimate(BodyId id, std::vector<Estimate>& estimates);
@@ -242,25 +267,21 @@ class FairLink {
   std::uint32_t bodies_left_ = 0;
   std::uint32_t packets_left_ = 0;
   std::uint32_t paced_ = 0;
-  std::uint8_t top_ = 0;  ///< The highest priority that has something to send.
+  std::uint8_t top_ = 0;  ///< The highest priority that stops those below it.
   bool gives_estimates_ = false;
   std::uint8_t told_top_ = 0;
   Level lowest_;
   std::vector<Level> higher_;
 
   std::uint64_t capacity_ = kReference;
-  std::uint64_t reserved_ = 0;  ///< The total rate of the paced bodies.
   Time rate_changes_ = kNever;
-  Duration paused_{};  ///< The time that packets and higher priorities have taken.
-  Tag unused_ = 0;     ///< The work that nobody has had while bodies were paced.
+  Tag unused_ = 0;  ///< The work that nobody has had while bodies were paced.
   Tag work_left_ = 0;
   Tag busy_ = 0;  ///< A time, with the binary places of a tag.
   std::uint64_t orders_ = 0;
 
   std::vector<Body> bodies_;
   std::vector<BodyId> free_;
-  std::vector<Mark> paced_ends_;
-  std::vector<Mark> paced_rates_;
 
   SerialisationRate reference_;
   LinkRate rate_{SerialisationRate::instant()};
