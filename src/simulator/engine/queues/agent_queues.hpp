@@ -84,6 +84,11 @@ struct IncomingLink {
     bool is_transfer;
   };
 
+  struct UrgentBody {
+    std::uint64_t number = 0;
+    std::uint8_t priority = 0;
+  };
+
   Time due = kNever;
   Time busy_from{};  ///< The link has been busy from this time up to its clock.
   Fifo<Passing> passing;
@@ -91,6 +96,7 @@ struct IncomingLink {
   SlotMap<1, FairLink::Tag> tags;    ///< The key is the sender.
   SlotList<IncomingPacket> waiting;  ///< The items of the link's packets.
   FairLink link;
+  SlotMap<1, UrgentBody> urgent;  ///< The latest body with a priority that each sender has begun or continued.
 
   static Bodies::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
 };

@@ -304,7 +304,6 @@ FairLink::BodyId FairLink::begin(const NewBody& added) {
 
   // The times of the body and of its last packet add up to exactly that of the whole message.
   const Duration work = reference_.of(added.message_bytes) - reference_.of(kPacketBytes);
-  Level& of = level(added.priority);
   Body& body = bodies_[id];
 
   // The other fields are written before they are read.
@@ -314,34 +313,31 @@ FairLink::BodyId FairLink::begin(const NewBody& added) {
   body.item = added.item;
   body.estimates = 0;
   body.priority = added.priority;
-  body.state = State::waiting;
   bodies_left_++;
   work_left_ += body.rest * body.weight;
 
-  if (added.after > of.virtual_time) {
-    body.end = added.after + body.rest;
-    push_on_heap(of.turns, {added.after, ++orders_, id, body.version});
-  } else {
-    place(id);
-    note_change(id);
-  }
+  place_after(id, added.after);
   settle();
   return id;
 }
 
-void FairLink::revise(BodyId id, Time until, std::uint64_t bytes_left) {
+void FairLink::revise(BodyId id, Time until, std::uint64_t bytes_left, Tag after) {
   Body& body = bodies_[id];
   if (body.state == State::done || body.open < body.weight) return;
 
   body.until = until;
-  if (body.state == State::waiting) return;
+  if (body.state == State::waiting && after <= body.end - body.rest) return;
 
   const bool was_paced = body.state == State::paced;
   suspend(id);
   if (was_paced) make_up(body, body.rest - std::max<Tag>(Tag{reference_.of(bytes_left).count()} << kTagBits, 1));
-  place(id);
-  note_change(id);
+  place_after(id, after);
   settle();
+}
+
+FairLink::Tag FairLink::end_of(BodyId id) const {
+  const Body& body = bodies_[id];
+  return body.state == State::waiting || body.state == State::sharing ? body.end : 0;
 }
 
 FairLink::Tag FairLink::close(BodyId id, std::uint32_t copies) {
@@ -365,7 +361,7 @@ FairLink::Tag FairLink::close(BodyId id, std::uint32_t copies) {
     }
     settle();
   }
-  return body.state == State::done || body.state == State::free ? 0 : body.end;
+  return end_of(id);
 }
 
 /// A paced body whose bits have come early takes the time that nobody else has had. Requires that it is suspended.
@@ -377,6 +373,20 @@ void FairLink::make_up(Body& body, Tag most) {
   unused_ -= made_up * body.weight;
   work_left_ -= made_up * body.weight;
   note_busy(made_up * body.weight);
+}
+
+/// Lets a body wait for a tag, or serves it at once if the clock has reached that.
+void FairLink::place_after(BodyId id, Tag after) {
+  Body& body = bodies_[id];
+  Level& of = level(body.priority);
+  if (after <= of.virtual_time) {
+    place(id);
+    return note_change(id);
+  }
+
+  body.state = State::waiting;
+  body.end = after + body.rest;
+  push_on_heap(of.turns, {after, ++orders_, id, body.version});
 }
 
 /// Paces a body if that needs less than an equal share, and otherwise lets it share.
@@ -438,11 +448,12 @@ FairLink::Tag FairLink::paced_rest(const Body& body) const {
   return std::clamp<Tag>(lasts * body.rate >> (kRateBits - kTagBits), 1, body.rest);
 }
 
-/// Takes a paced or sharing body out of service, and leaves its remaining work in `rest`.
+/// Takes a waiting, paced or sharing body out of its heaps, and leaves its remaining work in `rest`.
 void FairLink::suspend(BodyId id) {
   Body& body = bodies_[id];
   Level& of = level(body.priority);
   body.version++;
+  if (body.state == State::waiting) return;
   if (body.state == State::paced) {
     body.rest = paced_rest(body);
     of.reserved -= body.rate * body.weight;
@@ -472,8 +483,8 @@ void FairLink::finish(BodyId id) {
 /// Frees the slot of a body in any state. The caller must settle the link unless the body is done.
 void FairLink::remove(BodyId id) {
   Body& body = bodies_[id];
-  if (body.state == State::paced || body.state == State::sharing) suspend(id);
   if (body.state != State::done) {
+    suspend(id);
     work_left_ -= body.rest * body.weight;
     bodies_left_--;
   }

@@ -82,8 +82,11 @@ class FairLink {
   void advance(Time now);
 
   BodyId begin(const NewBody& body);
-  /// The link before this one has changed its estimate. So many bytes have not come yet.
-  void revise(BodyId id, Time until, std::uint64_t bytes_left);
+  /// The link before this one has changed its estimate. So many bytes have not come yet. The body goes on
+  /// only from the tag `after`.
+  void revise(BodyId id, Time until, std::uint64_t bytes_left, Tag after = 0);
+  /// The tag at which an open body will be through, or 0 if it keeps up with the link before.
+  Tag end_of(BodyId id) const;
   /// The last packets of so many copies have come. Returns the tag at which the body is through. After the last copy,
   /// `id` is void.
   Tag close(BodyId id, std::uint32_t copies);
@@ -242,6 +245,7 @@ class FairLink {
   void settle();
   void settle(Level& of);
 
+  void place_after(BodyId id, Tag after);
   void place(BodyId id);
   void share(BodyId id);
   void share_fastest();

@@ -30,6 +30,7 @@ IncomingLink& QueuedTransport::open_downlink(Agent& to, Time at) {
   if (begins != link.clock()) downlink.busy_from = begins;
   link.restart(begins, simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
   downlink.tags.clear();
+  if (!downlink.urgent.empty()) downlink.urgent.clear();
   return downlink;
 }
 
@@ -41,17 +42,42 @@ void QueuedTransport::note_busy_period(Agent& to) {
     to.downlink.occupy(from, downlink.link.clock() - from, now_ - presence_max(simulation_.network, to));
 }
 
-/// `slot` is that of the IncomingBody.
-void QueuedTransport::begin_body(Agent& to, const MessagePart& head, std::uint32_t slot) {
+/// Returns the tag from which a body may begin or continue. A pair has one share, so the body waits for the messages
+/// that have come. An open body of a higher priority is among them, because its last packet can come in the same
+/// instant.
+FairLink::Tag QueuedTransport::claim_turn_of_pair(IncomingLink& downlink, const WholeMessage& message) const {
+  if (message.is_transfer) return 0;
+  const AgentId from = message.id.from;
+  const FairLink::Tag* of_pair = downlink.tags.find({index(from)});
+  FairLink::Tag tag = of_pair ? *of_pair : 0;
+  if (links_.highest_priority() == 0) return tag;
+
+  const IncomingLink::UrgentBody* urgent = downlink.urgent.find({index(from)});
+  if (urgent && urgent->priority > message.priority) {
+    const IncomingBody* ahead = downlink.bodies.find(IncomingLink::key_of({from, 0, urgent->number}));
+    if (ahead && ahead->body != FairLink::kNoBody) tag = std::max(tag, downlink.link.end_of(ahead->body));
+  }
+  if (message.priority > 0) downlink.urgent[{index(from)}] = {message.id.number, message.priority};
+  return tag;
+}
+
+/// `lasts` is the time until its last bit is expected, and `slot` is that of the IncomingBody.
+void QueuedTransport::begin_body(Agent& to, const WholeMessage& message, Duration lasts, std::uint32_t slot) {
   IncomingLink& downlink = open_downlink(to, now_);
-  const WholeMessage& message = head.message;
-  const FairLink::Tag* tag = message.is_transfer ? nullptr : downlink.tags.find({index(message.id.from)});
+  const FairLink::Tag after = claim_turn_of_pair(downlink, message);
 
   IncomingBody& incoming = downlink.bodies.at_slot(slot);
-  incoming.body =
-      downlink.link.begin({tag ? *tag : 0, message.bytes, std::min(now_ + head.lasts, kFarFuture), 1, slot});
+  incoming.body = downlink.link.begin({after, message.bytes, std::min(now_ + lasts, kFarFuture), 1, slot});
   incoming.began = now_;
   incoming.outage = to.outage;
+  serve_downlink(to);
+}
+
+/// Only a priority can put another message of the pair before a body that has begun.
+void QueuedTransport::revise_body(Agent& to, const MessagePart& revision, FairLink::BodyId body) {
+  IncomingLink& downlink = open_downlink(to, now_);
+  const FairLink::Tag after = links_.highest_priority() > 0 ? claim_turn_of_pair(downlink, revision.message) : 0;
+  downlink.link.revise(body, std::min(now_ + revision.lasts, kFarFuture), revision.bytes_left, after);
   serve_downlink(to);
 }
 

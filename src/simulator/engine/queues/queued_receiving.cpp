@@ -156,15 +156,14 @@ void QueuedTransport::on_part(Agent& to, PartArrival& arrival) {
     if (incoming->lost || incoming->is_unheard) return;
     incoming->lag = now_ - incoming->leaves;
     expect_cut(to, part, *incoming);
-    return begin_body(to, part, slot);
+    return begin_body(to, message, part.lasts, slot);
   }
 
   const bool has_missed_bits = !to.running || incoming->outage != to.outage;
   if (!part.is_last_packet()) {
     if (has_missed_bits || incoming->body == FairLink::kNoBody) return;
     expect_cut(to, part, *incoming);
-    open_downlink(to, now_).link.revise(incoming->body, std::min(now_ + part.lasts, kFarFuture), part.bytes_left);
-    return serve_downlink(to);
+    return revise_body(to, part, incoming->body);
   }
 
   if (!arrival.lost) arrival.lost = incoming->lost;

@@ -166,7 +166,9 @@ class QueuedTransport {
   // queued_downlink.cpp
   IncomingLink& open_downlink(Agent& to, Time at);
   void note_busy_period(Agent& to);
-  void begin_body(Agent& to, const MessagePart& head, std::uint32_t slot);
+  FairLink::Tag claim_turn_of_pair(IncomingLink& downlink, const WholeMessage& message) const;
+  void begin_body(Agent& to, const WholeMessage& message, Duration lasts, std::uint32_t slot);
+  void revise_body(Agent& to, const MessagePart& revision, FairLink::BodyId body);
   void cut_body(Agent& to, IncomingBody& incoming, DropReason reason);
   void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
   void withdraw_body(Agent& to, const CopyId& id);

@@ -106,6 +106,23 @@ void SharedLinks::split_batch(std::uint32_t slot) {
   for (std::size_t i = 0; i < batch.receivers.size(); i++) accept(batch.copy_of_batch(i, colocation_));
 }
 
+/// Past the sender's card a pair has one share. So a body waits for the pair's messages of other priorities that have
+/// come. An open body of a higher priority is among them, because its last packet can come in the same instant.
+FairLink::Tag SharedLinks::behind_other_priorities(const Link& link, const LinkParcel& estimate, AgentId to) const {
+  FairLink::Tag tag = 0;
+  if (highest_priority_ == 0 || estimate.is_transfer() || is_at_senders_card(estimate)) return tag;
+
+  for (std::uint8_t priority = 0; priority <= highest_priority_; priority++) {
+    const PairState* other =
+        priority == estimate.priority ? nullptr : link.pairs.find(channel_key(estimate, to, priority));
+    if (!other) continue;
+    tag = std::max(tag, other->tag);
+    if (priority > estimate.priority && other->body != FairLink::kNoBody)
+      tag = std::max(tag, link.queue.end_of(other->body));
+  }
+  return tag;
+}
+
 void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
   if (!find_pairs(link, parcels_[slot])) return split_batch(slot);
   LinkParcel head = release(slot);
@@ -113,7 +130,8 @@ void SharedLinks::begin_body(Link& link, std::uint32_t slot) {
   if (has_body_apart(head)) found_pairs_ = {link.pairs.insert(body_key(head, head.to)).first};
   CONCLAVE_ASSERT(link.pairs.at_slot(found_pairs_.front()).body == FairLink::kNoBody);
 
-  const FairLink::BodyId body = link.queue.begin({pair.tag, head.bytes, std::min(now_ + head.part->lasts, kFarFuture),
+  const FairLink::Tag after = std::max(pair.tag, behind_other_priorities(link, head, head.to));
+  const FairLink::BodyId body = link.queue.begin({after, head.bytes, std::min(now_ + head.part->lasts, kFarFuture),
                                                   static_cast<std::uint32_t>(head.count()), 0, pair.priority});
   for (const std::uint32_t place : found_pairs_) link.pairs.at_slot(place).body = body;
   if (head.is_transfer()) link.transfers.emplace(head.id.from, head.id.number);
@@ -129,8 +147,9 @@ void SharedLinks::revise_bodies(Link& link, const LinkParcel& revision) {
     const PairState* pair = link.pairs.find(body_key(revision, to));
     if (!pair || pair->body == FairLink::kNoBody || pair->body == revised) continue;
     revised = pair->body;
-    if (link.heads[revised].id.number == revision.id.number)
-      link.queue.revise(revised, std::min(now_ + revision.part->lasts, kFarFuture), revision.part->bytes_left);
+    if (link.heads[revised].id.number != revision.id.number) continue;
+    link.queue.revise(revised, std::min(now_ + revision.part->lasts, kFarFuture), revision.part->bytes_left,
+                      behind_other_priorities(link, revision, to));
   }
 }
 

@@ -189,6 +189,7 @@ class SharedLinks {
   void enter_link(std::uint32_t slot);
   bool find_pairs(Link& link, const LinkParcel& parcel);
   void split_batch(std::uint32_t slot);
+  FairLink::Tag behind_other_priorities(const Link& link, const LinkParcel& estimate, AgentId to) const;
   void begin_body(Link& link, std::uint32_t slot);
   void revise_bodies(Link& link, const LinkParcel& revision);
   void enter_packet(Link& link, std::uint32_t slot);
