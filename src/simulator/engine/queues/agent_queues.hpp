@@ -56,6 +56,7 @@ struct IncomingBody {
   Duration delay{};  ///< This field and the next two are those of its Fate.
   Duration gap{};
   std::uint32_t duplicates = 0;
+  std::uint64_t bytes = 0;                    ///< The size of the whole message, which only its duplicates need.
   FairLink::BodyId body = FairLink::kNoBody;  ///< It is set only while the body is open.
   std::uint32_t outage = 0;                   ///< The value of Agent::outage at its beginning.
   std::optional<DropReason> lost{};
@@ -98,7 +99,10 @@ struct IncomingLink {
   FairLink link;
   SlotMap<1, UrgentBody> urgent;  ///< The latest body with a priority that each sender has begun or continued.
 
-  static Bodies::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
+  static Bodies::Key key_of(const CopyId& id) {
+    constexpr int kCopyBits = 8;
+    return {id.number << kCopyBits | id.copy, index(id.from)};
+  }
 };
 
 struct AgentQueues {

@@ -61,10 +61,10 @@ struct LinkRuling {
 struct LinkParcel {
   enum class Stage : std::uint8_t {
     travelling,
-    judged,   ///< The link rules have been applied at the receiver.
-    ordered,  ///< It is a part that has also waited for the postponed packets of its pair.
-    through,  ///< It is a duplicate of a message that has passed the receiver's link.
-    check,    ///< It reminds the receiver to ask whether a body was cut before `left`.
+    judged,    ///< The link rules have been applied at the receiver.
+    ordered,   ///< It is a part that has also waited for the postponed packets of its pair.
+    repeated,  ///< It begins the duplicate of a large message that has passed the receiver's link.
+    check,     ///< It reminds the receiver to ask whether a body was cut before `left`.
   };
 
   CopyId id;
@@ -154,7 +154,6 @@ inline QueueEntry arrival_entry(const LinkParcel& parcel) {
   const Time time = std::min(parcel.left + parcel.position, kFarFuture);
   QueueEntry entry = parcel.id.entry(Occurrence::arrival, time, parcel.to);
   entry.lost = QueueEntry::kOfQueues;
-  entry.local = parcel.stage == LinkParcel::Stage::through;  // It does not join the packets on the receiver's link.
   return entry;
 }
 

@@ -105,6 +105,21 @@ void QueuedTransport::end_body(Agent& to, const PartArrival& last, IncomingBody&
   driver_.arrive_at(add_incoming(to, std::move(packet), after, first_bit), to, {message.id, message.body});
 }
 
+/// Puts the duplicate of a large message on the link. All its bytes are there.
+void QueuedTransport::repeat_body(Agent& to, const LinkParcel& duplicate) {
+  const Carried message{duplicate.id, duplicate.body};
+  if (!to.running) return driver_.hand_over(to, message, DropReason::host_off);
+
+  IncomingLink& downlink = queues_of(to).incoming;
+  const std::uint32_t slot = downlink.bodies.insert(IncomingLink::key_of(duplicate.id)).first;
+  begin_body(to, {duplicate.id, duplicate.body, duplicate.bytes}, {}, slot);
+
+  const FairLink::Tag after =
+      downlink.link.close(std::exchange(downlink.bodies.at_slot(slot).body, FairLink::kNoBody), 1);
+  IncomingPacket packet{duplicate.id, duplicate.body, kPacketBytes, now_, now_ + duplicate.alone, true};
+  driver_.arrive_at(add_incoming(to, std::move(packet), after, now_), to, message);
+}
+
 /// Forgets a message that is lost or cancelled, and takes it off the link.
 void QueuedTransport::withdraw_body(Agent& to, const CopyId& id) {
   IncomingLink& downlink = queues_of(to).incoming;
@@ -199,10 +214,17 @@ Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, std::opt
   const OutageSchedule& outages = simulation_.topology.outages;
   std::optional<DropReason> lost;
   if (!packet.is_transfer && off_during(outages.downlinks, to.host, whole.began, through)) lost = DropReason::link_off;
-  if (whole.duplicates > 0 && !lost && !off_during(outages.hosts, to.host, now_, through))
-    post_duplicates(
-        {.id = packet.id, .body = packet.body, .to = to.id, .left = through, .stage = LinkParcel::Stage::through},
-        whole.duplicates, whole.gap);
+  if (whole.duplicates > 0 && !lost && !off_during(outages.hosts, to.host, now_, through)) {
+    const Duration alone = simulation_.network.downlink_rate(simulation_.topology, to).crossing(whole.bytes, through);
+    const LinkParcel original{.id = packet.id,
+                              .body = packet.body,
+                              .to = to.id,
+                              .bytes = whole.bytes,
+                              .left = through,
+                              .alone = alone,
+                              .stage = LinkParcel::Stage::repeated};
+    post_duplicates(original, whole.duplicates, whole.gap, alone);
+  }
 
   if (first_bit && !lost && !packet.is_transfer && downlink.passing.empty()) return through;
   downlink.passing.push({through, packet.id, std::move(packet.body), lost, packet.is_transfer});

@@ -15,11 +15,7 @@
 namespace conclave {
 
 void QueuedTransport::on_parcel(Agent& to, LinkParcel&& parcel) {
-  if (parcel.stage == LinkParcel::Stage::through) {
-    const auto lost = to.running ? std::nullopt : std::optional(DropReason::host_off);
-    return driver_.hand_over(to, {parcel.id, parcel.body}, lost);
-  }
-
+  if (parcel.stage == LinkParcel::Stage::repeated) return repeat_body(to, parcel);
   if (parcel.stage == LinkParcel::Stage::check) return on_check(to, parcel);
   if (!parcel.part) return on_packet(to, std::move(parcel));
 
@@ -65,11 +61,13 @@ LinkRuling QueuedTransport::rule_on(const Record& message, const CopyId& id, Age
   return {leaving, faults.any() ? faults.judge(message, id.envelope(to, leaving.from, leaving.until)) : Fate()};
 }
 
-void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap) {
+/// The gap lies between the ends of the copies, so a parcel that begins a body comes earlier by `head_start`.
+void QueuedTransport::post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap,
+                                      Duration head_start) {
   for (std::uint32_t copy = 1; copy <= duplicates; copy++) {
     LinkParcel duplicate = original;
     duplicate.id.copy = copy;
-    duplicate.position += gap * copy;
+    duplicate.position += std::max(gap * copy - head_start, Duration::zero());
     metrics_.messages_duplicated++;
     driver_.post(std::move(duplicate));
   }
@@ -182,6 +180,7 @@ void QueuedTransport::judge_head(const Agent& to, const PartArrival& head, Incom
   incoming.delay = fate.delay - head.delay;
   incoming.gap = fate.gap;
   incoming.duplicates = fate.copies;
+  incoming.bytes = message.bytes;
   incoming.lost = head.lost ? head.lost : outage_on_route(to, message.id, leaving, head.delay);
   if (!incoming.lost) incoming.lost = fate.lost;
   incoming.is_unheard =

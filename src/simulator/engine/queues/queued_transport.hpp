@@ -151,7 +151,7 @@ class QueuedTransport {
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
   LinkRuling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
-  void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
+  void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap, Duration head_start = {});
   std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
                                             Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
@@ -171,6 +171,7 @@ class QueuedTransport {
   void revise_body(Agent& to, const MessagePart& revision, FairLink::BodyId body);
   void cut_body(Agent& to, IncomingBody& incoming, DropReason reason);
   void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
+  void repeat_body(Agent& to, const LinkParcel& duplicate);
   void withdraw_body(Agent& to, const CopyId& id);
   Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after, Time first_bit);
   Duration take_idle_time(Agent& to, std::uint64_t bytes, Time first_bit);

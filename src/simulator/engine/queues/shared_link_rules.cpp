@@ -72,7 +72,7 @@ void SharedLinks::apply_rules(std::uint32_t slot) {
   postpone(parcel, detour.delay);
   if (detour.is_lost) move_to_next_queue(simulation_.topology, parcel);
 
-  // The duplicates of a large message use no link.
+  // The duplicates of a large message begin only at its receiver's own link.
   for (std::uint32_t copy = 1; !parcel.part && copy <= parcel.ruling->fate.copies; copy++) {
     LinkParcel duplicate = parcel;
     duplicate.id.copy = copy;
