@@ -27,8 +27,8 @@ OutageList tidy(OutageList outages);
 
 /// The first outage that ends after this time, or nullptr.
 inline const Outage* first_ending_after(const OutageList& outages, Time time) {
-  const auto found = std::partition_point(outages.begin(), outages.end(),
-                                          [&](const Outage& outage) { return outage.until <= time; });
+  const auto found =
+      std::partition_point(outages.begin(), outages.end(), [&](const Outage& outage) { return outage.until <= time; });
   return found == outages.end() ? nullptr : &*found;
 }
 
@@ -42,6 +42,13 @@ inline bool off_during(const OutageList& outages, Time from, Time until) {
 inline bool ends_during(const OutageList& outages, Time from, Time until) {
   const Outage* next = first_ending_after(outages, from);
   return next && next->until <= until;
+}
+
+/// When the first outage in a host's list ends after this time, or kNever.
+inline Time end_of_outage(const std::map<std::uint32_t, OutageList>& lists, std::uint32_t host, Time after) {
+  const auto outages = lists.find(host);
+  const Outage* next = outages == lists.end() ? nullptr : first_ending_after(outages->second, after);
+  return next ? next->until : kNever;
 }
 
 struct OutageSchedule {

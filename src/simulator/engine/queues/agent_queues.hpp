@@ -22,6 +22,7 @@ struct CopyBundle {
   std::uint32_t all_copies = 0;              ///< The receivers of the whole message.
   std::uint32_t position = 0;                ///< The index in `to` of the next receiver.
   bool is_in_tags = false;                   ///< True if the tags of its pairs include its bytes.
+  bool is_cut = false;                       ///< True if an outage of the link has ended its body.
   FairLink::Tag tag = 0;                     ///< When its packets are due.
   Time began = kNever;                       ///< When its head left.
   Time through_slowest_link{};               ///< An estimate, which is set only for PeerQueues.
@@ -36,6 +37,7 @@ struct OutgoingLink {
   std::vector<PairTags> tags;    ///< The index is the priority.
   std::uint32_t transfers = 0;
   Time drained_at{};  ///< An estimate of when the messages in both lists will have left.
+  Time back_at{};     ///< The end of the latest outage whose bodies have been cut.
 
   bool has_unsent() const { return !written.empty() || !link.idle(); }
 };

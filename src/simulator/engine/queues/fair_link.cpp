@@ -494,6 +494,18 @@ void FairLink::remove(BodyId id) {
   free_.push_back(id);
 }
 
+void FairLink::shorten(BodyId id) {
+  Body& body = bodies_[id];
+  if (body.state == State::done) return;
+
+  const Tag after = body.state == State::waiting ? body.end - body.rest : 0;
+  suspend(id);
+  work_left_ -= (std::exchange(body.rest, 1) - 1) * body.weight;
+  body.until = clock_;
+  place_after(id, after);
+  settle();
+}
+
 void FairLink::withdraw(BodyId id) {
   CONCLAVE_ASSERT(bodies_[id].open > 0 && bodies_[id].state != State::free);
   remove(id);

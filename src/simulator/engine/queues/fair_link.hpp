@@ -90,6 +90,8 @@ class FairLink {
   /// The last packets of so many copies have come. Returns the tag at which the body is through. After the last copy,
   /// `id` is void.
   Tag close(BodyId id, std::uint32_t copies);
+  /// Leaves an open body almost no work, because its other bytes will not come. It keeps its place in its pair.
+  void shorten(BodyId id);
   /// Removes a body whose last packets will not come. Requires that it has not been closed for all copies.
   void withdraw(BodyId id);
 

@@ -40,7 +40,7 @@ bool has_receiver(const Recipients& to, AgentId id) {
 /// A trunk without a queue counts a body with its last packet. This counts one that ends without that packet.
 void count_unfinished_body(const Simulation& simulation, const FairLink& link, const CopyBundle& bundle, Time until,
                            TrunkCrossings& crossings) {
-  if (bundle.began >= until || !bundle.message.has_body()) return;
+  if (bundle.began >= until || !bundle.message.has_body() || bundle.is_cut) return;
   const std::uint64_t all = bundle.message.bytes - kPacketBytes;
   const std::uint64_t sent = all - std::min(all, link.bytes_until(bundle.tag, bundle.message.priority, until));
 
@@ -149,7 +149,9 @@ void QueuedTransport::wake_sender(Agent& from) {
   from.sending.busy += outgoing.link.take_busy_time();
 
   const Time written = outgoing.written.empty() ? kNever : outgoing.written.front().message.id.departed;
-  const Time due = std::max(now_, std::min(written, outgoing.link.next_due()));
+  const Time back_at =
+      outgoing.link.idle() ? kNever : end_of_outage(simulation_.topology.outages.uplinks, from.host, now_);
+  const Time due = std::max(now_, std::min({written, back_at, outgoing.link.next_due()}));
   if (due >= outgoing.due) return;
   outgoing.due = due;
   driver_.remind(queue_entry(QueueEvent::sending, due, from.id));
@@ -158,6 +160,9 @@ void QueuedTransport::wake_sender(Agent& from) {
 void QueuedTransport::on_sending(Agent& from) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
   if (outgoing.due != now_) return;
+
+  const bool is_back = end_of_outage(simulation_.topology.outages.uplinks, from.host, now_ - Duration(1)) == now_;
+  if (is_back && std::exchange(outgoing.back_at, now_) != now_) cut_bundles(from);
   outgoing.due = kNever;
 
   while (!outgoing.written.empty() && outgoing.written.front().message.id.departed <= now_)
@@ -226,7 +231,7 @@ FairLink::Tag QueuedTransport::add_bundle(Agent& from, CopyBundle&& added, FairL
   const WholeMessage& message = bundle.message;
 
   bundle.tag = after;
-  if (message.has_body())
+  if (message.has_body() && !bundle.is_cut)
     bundle.tag =
         link.close(link.begin({after, message.bytes, {}, bundle.copies, slot, message.priority}), bundle.copies);
   const FairLink::Tag next = link.tag_after_packet(bundle.tag, message.last_packet_bytes(), message.priority);
@@ -340,21 +345,21 @@ void QueuedTransport::send_last_packets(Agent& from, const CopyBundle& bundle, c
 
   // A parcel counts its body at the trunks itself.
   const RouteTable& routes = simulation_.topology.routes;
-  if (!routes.trunks_between.empty() && !routes.meets_shared_queue[from.host] && !message.is_transfer)
+  if (!routes.trunks_between.empty() && !routes.meets_shared_queue[from.host] && !message.is_transfer && !bundle.is_cut)
     crossings_.add(simulation_, from, {id, message.bytes - bytes, to, part}, began, now_);
 }
 
 // Stops.
 
-/// Removes the bundles of the messages that the function selects, and returns them.
+/// Removes the bundles that the function selects, and returns them.
 std::vector<CopyBundle> QueuedTransport::take_bundles(Agent& from,
-                                                      const std::function<bool(const WholeMessage&)>& is_taken) {
+                                                      const std::function<bool(const CopyBundle&)>& is_taken) {
   OutgoingLink& outgoing = queues_of(from).outgoing;
   FairLink& link = outgoing.link;
   if (!link.idle()) link.advance(now_);
 
   std::vector<std::uint32_t> slots = link.packets();
-  const auto is_taken_at = [&](std::uint32_t slot) { return is_taken(outgoing.bundles[slot].message); };
+  const auto is_taken_at = [&](std::uint32_t slot) { return is_taken(outgoing.bundles[slot]); };
   std::erase_if(slots, [&](std::uint32_t slot) { return !is_taken_at(slot); });
   std::ranges::sort(slots);
   for (const std::uint32_t slot : slots)
@@ -371,7 +376,7 @@ std::vector<CopyBundle> QueuedTransport::take_bundles(Agent& from,
   if (!taken.empty()) from.uplink_free = std::max(from.uplink_free, now_);
 
   std::exchange(outgoing.written, {}).each([&](const CopyBundle& message) {
-    if (is_taken(message.message)) {
+    if (is_taken(message)) {
       taken.push_back(message);
     } else {
       outgoing.written.push(message);
@@ -379,6 +384,34 @@ std::vector<CopyBundle> QueuedTransport::take_bundles(Agent& from,
   });
   wake_sender(from);
   return taken;
+}
+
+/// Ends the bodies that had begun before the outage of the link that ends now. Their last packets still leave, and
+/// report the loss. The later messages enter the link again, so that they move up.
+void QueuedTransport::cut_bundles(Agent& from) {
+  OutgoingLink& outgoing = queues_of(from).outgoing;
+  const FairLink& link = outgoing.link;
+  if (link.idle()) return;
+
+  std::vector<CopyBundle> bundles = take_bundles(from, [&](const CopyBundle& bundle) {
+    return bundle.is_in_tags && bundle.tag > link.present(0, bundle.message.priority);
+  });
+  std::ranges::stable_sort(bundles, {}, [](const CopyBundle& bundle) { return bundle.message.id.number; });
+
+  std::uint64_t spared_bytes = 0;
+  for (const CopyBundle& bundle : bundles)
+    if (bundle.began != kNever)
+      spared_bytes += link.bytes_until(bundle.tag, bundle.message.priority, now_) * bundle.copies;
+  const Duration spared = serialisation(simulation_, from, spared_bytes, now_);
+  outgoing.drained_at -= std::min(spared, std::max(outgoing.drained_at - now_, Duration::zero()));
+  from.held_until -= std::min(spared, std::max(from.held_until - now_, Duration::zero()));
+
+  outgoing.tags.clear();
+  for (CopyBundle& bundle : bundles) {
+    bundle.is_cut = bundle.began != kNever;
+    bundle.is_in_tags = false;
+    add_to_link(from, std::move(bundle));
+  }
 }
 
 /// Lets the receiver record the loss of a message whose sender has stopped. Requires its `position`.
@@ -433,8 +466,8 @@ void QueuedTransport::drop_unsent(Agent& from, std::uint64_t messages, const std
     return true;
   });
 
-  const auto is_lost = [messages](const WholeMessage& message) {
-    return !message.is_transfer && message.id.number < messages;
+  const auto is_lost = [messages](const CopyBundle& bundle) {
+    return !bundle.message.is_transfer && bundle.message.id.number < messages;
   };
   for (const CopyBundle& bundle : take_bundles(from, is_lost)) lose_bundle(from, bundle, crash);
   if (outgoing.bundles.size() == outgoing.transfers) outgoing.tags.clear();

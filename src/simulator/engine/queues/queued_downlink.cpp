@@ -249,7 +249,8 @@ void QueuedTransport::serve_downlink(Agent& to) {
   to.receives_bodies = !link.idle() || !downlink.passing.empty();
 
   if (!downlink.passing.empty()) due = std::min(due, downlink.passing.front().through);
-  if (!downlink.waiting.empty()) due = std::min(due, end_of_link_outage(to, now_));
+  if (!downlink.waiting.empty())
+    due = std::min(due, end_of_outage(simulation_.topology.outages.downlinks, to.host, now_));
   if (due >= downlink.due) return;
   downlink.due = due;
   driver_.remind(queue_entry(QueueEvent::receiving, due, to.id));
@@ -267,15 +268,9 @@ void QueuedTransport::on_receiving(Agent& to) {
   }
   now_ = now;
   if (to.receives_bodies) serve_downlink(to);
-  if (!downlink.waiting.empty() && end_of_link_outage(to, now - Duration(1)) == now) drop_cut_bodies(to);
-}
-
-/// When the next outage of an agent's link ends after this time, or kNever.
-Time QueuedTransport::end_of_link_outage(const Agent& to, Time after) const {
-  const auto& downlinks = simulation_.topology.outages.downlinks;
-  const auto outages = downlinks.find(to.host);
-  const Outage* next = outages == downlinks.end() ? nullptr : first_ending_after(outages->second, after);
-  return next ? next->until : kNever;
+  if (!downlink.waiting.empty() &&
+      end_of_outage(simulation_.topology.outages.downlinks, to.host, now - Duration(1)) == now)
+    drop_cut_bodies(to);
 }
 
 /// Drops the messages that have wholly arrived, and that the link was carrying in the outage that ends now. The later

@@ -110,7 +110,7 @@ void QueuedTransport::switch_off(Time now, Agent& agent) {
 
 void QueuedTransport::cancel_transfer(Time now, const CopyId& id, Agent& to) {
   now_ = now;
-  const auto is_cancelled = [&](const WholeMessage& message) { return message.id.number == id.number; };
+  const auto is_cancelled = [&](const CopyBundle& bundle) { return bundle.message.id.number == id.number; };
   take_bundles(simulation_.agents[id.from], is_cancelled);
   links_.cancel_transfer(now, id);
   withdraw_body(to, id);

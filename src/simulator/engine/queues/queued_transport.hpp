@@ -142,7 +142,8 @@ class QueuedTransport {
   Recipients next_receivers(const Agent& from, CopyBundle& bundle) const;
   bool send_due_packets(Agent& from, std::uint32_t slot);
   void send_last_packets(Agent& from, const CopyBundle& bundle, const Recipients& to, std::uint32_t copies);
-  std::vector<CopyBundle> take_bundles(Agent& from, const std::function<bool(const WholeMessage&)>& is_taken);
+  std::vector<CopyBundle> take_bundles(Agent& from, const std::function<bool(const CopyBundle&)>& is_taken);
+  void cut_bundles(Agent& from);
   void report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash);
   void lose_bundle(Agent& from, const CopyBundle& bundle, const std::optional<FaultSources>& crash);
   void drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash);
@@ -178,7 +179,6 @@ class QueuedTransport {
   Time pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit);
   void serve_downlink(Agent& to);
   void on_receiving(Agent& to);
-  Time end_of_link_outage(const Agent& to, Time after) const;
   void drop_cut_bodies(Agent& to);
   void drop_waiting(Agent& to, const IncomingPacket& packet, DropReason reason);
   void drop_incoming(Agent& to);

@@ -166,6 +166,7 @@ void SharedLinks::enter_packet(Link& link, std::uint32_t slot) {
     PairState* open = has_body_apart(parcel) ? link.pairs.find(body_key(parcel, parcel.to)) : &pair;
     if (parcel.part && open && open->body != FairLink::kNoBody) {
       const FairLink::BodyId body = std::exchange(open->body, FairLink::kNoBody);
+      if (parcel.lost) queue.shorten(body);
       after = std::max(after, queue.close(body, static_cast<std::uint32_t>(parcel.count())));
       catch_up(link);
     }
