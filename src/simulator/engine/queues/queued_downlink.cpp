@@ -114,8 +114,8 @@ void QueuedTransport::repeat_body(Agent& to, const LinkParcel& duplicate) {
   const std::uint32_t slot = downlink.bodies.insert(IncomingLink::key_of(duplicate.id)).first;
   begin_body(to, {duplicate.id, duplicate.body, duplicate.bytes}, {}, slot);
 
-  const FairLink::Tag after =
-      downlink.link.close(std::exchange(downlink.bodies.at_slot(slot).body, FairLink::kNoBody), 1);
+  const FairLink::BodyId body = std::exchange(downlink.bodies.at_slot(slot).body, FairLink::kNoBody);
+  const FairLink::Tag after = open_downlink(to, now_).link.close(body, 1);
   IncomingPacket packet{duplicate.id, duplicate.body, kPacketBytes, now_, now_ + duplicate.alone, true};
   driver_.arrive_at(add_incoming(to, std::move(packet), after, now_), to, message);
 }
