@@ -113,6 +113,18 @@ class SecretData(ApplicationTest):
             self.assertIn("?key=$API_KEY", (self.folder / file).read_text())
             self.assertNotIn(SECRET, (self.folder / file).read_text())
 
+    def test_a_file_that_is_named_after_a_variable_is_not_kept(self):
+        self.environment = {"API_KEY": SECRET}
+        self.application("""
+            import os, pathlib
+            os.mkdir(key := os.environ["API_KEY"])
+            for name in (f"cache_{key}", f"{key}/entry", "log"):
+                pathlib.Path(name).write_text("1")
+            """, options="environment: [API_KEY]")
+        self.assertEqual([], self.files_with_secret())
+        self.assertEqual(["node-0", "node-0/home", "node-0/home/log"], self.files(self.folder / "results/out/outputs"))
+        self.assertRegex(self.advice["application_files"], r"--copy-data.*cache_\$API_KEY")
+
     def test_a_default_from_the_shell_is_not_written_out(self):
         self.environment = {"API_KEY": SECRET}
         self.write("caller.py", CALLER)

@@ -55,7 +55,7 @@ void ApplicationOutputs::collect(const std::vector<Written>& files) {
     }
 
     std::string content(std::istreambuf_iterator<char>(stream), {});
-    if (!copies_data_ && concealed_values().occur_in(content)) {
+    if (!copies_data_ && (concealed_values().occur_in(file->name) || concealed_values().occur_in(content))) {
       withheld_.push_back(file->name);
     } else {
       kept_[file->name] = std::move(content);
@@ -87,7 +87,7 @@ std::string first_file_names(std::vector<std::string> names) {
   constexpr std::size_t kShown = 3;
   const std::string more = names.size() > kShown ? fmt::format(" and {} more", names.size() - kShown) : "";
   names.resize(std::min(names.size(), kShown));
-  return fmt::format("`{}`{}", join_text(names, "`, `"), more);
+  return fmt::format("`{}`{}", concealed_values().replaced_in(join_text(names, "`, `")), more);
 }
 
 }  // namespace conclave

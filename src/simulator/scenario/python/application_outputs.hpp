@@ -27,7 +27,8 @@ class ApplicationOutputs {
     bool holds_data = false;  ///< it stems from one of the user's files
   };
 
-  /// Unless `copies_data`, it withholds the files that hold the user's data or a value from the shell.
+  /// Unless `copies_data`, it withholds the files that hold the user's data, and those with a value from the shell in
+  /// their name or content.
   explicit ApplicationOutputs(bool copies_data);
   ~ApplicationOutputs();
   ApplicationOutputs(const ApplicationOutputs&) = delete;
@@ -51,7 +52,7 @@ class ApplicationOutputs {
   std::vector<std::string> withheld_;
 };
 
-/// Returns a text such as "`a`, `b`, `c` and 4 more".
+/// Returns a text such as "`a`, `b`, `c` and 4 more". It has `$NAME` in place of a value from the shell.
 std::string first_file_names(std::vector<std::string> names);
 
 }  // namespace conclave
