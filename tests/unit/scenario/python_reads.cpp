@@ -52,6 +52,15 @@ TEST_CASE("the reads of Python code keep the answers that the code has got") {
     CHECK(reads.answers().at(type) == answer_to(type));
     CHECK(reads.answers().at(size) != answer_to(size));
   }
+
+  SUBCASE("a test for existence does not depend on the permissions") {
+    const Question type{QuestionKind::type, file}, permissions{QuestionKind::permissions, file};
+    reads.note_question(type);
+    reads.note_question(permissions);
+    std::filesystem::permissions(file, std::filesystem::perms::owner_all);
+    CHECK(reads.answers().at(type) == answer_to(type));
+    CHECK(reads.answers().at(permissions) != answer_to(permissions));
+  }
 }
 
 TEST_CASE("a value from the shell is replaced by the name of its variable") {

@@ -20,23 +20,38 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Databases and journals store these names.
-constexpr std::array<std::string_view, 8> kQuestionNames{"content", "type",    "size",     "status",
-                                                         "listing", "package", "variable", "environment"};
+constexpr std::array<std::string_view, 9> kQuestionNames{"content", "type",     "size",        "status",     "listing",
+                                                         "package", "variable", "environment", "permissions"};
 
 std::string worded_answer(QuestionKind kind, std::string_view answer) {
   return fmt::format("{}: {}", kQuestionNames.at(static_cast<std::size_t>(kind)), answer);
 }
 
+/// Describes the text of a link and the end of its chain. The result is empty for any other entry.
+std::string link_answer(const fs::path& path) {
+  std::error_code failed;
+  const fs::path text = fs::read_symlink(path, failed);
+  if (failed) return {};
+
+  const fs::path end = fs::relative(path, path.parent_path(), failed);
+  return fmt::format("link {} to ", hash128(text.native() + '\0' + end.native()).text());
+}
+
 /// Tells as much as `kind` asks for.
 std::string status_answer(const fs::path& path, QuestionKind kind) {
+  std::string answer = link_answer(path);
   struct stat status {};
-  const bool is_link = ::lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode);
-  const std::string link = is_link ? "link to " : "";
-  if (::stat(path.c_str(), &status) != 0) return link + std::string(kAbsentFile);
-  if (!S_ISREG(status.st_mode)) return link + (S_ISDIR(status.st_mode) ? "folder" : "special file");
+  if (::stat(path.c_str(), &status) != 0) return answer + std::string(kAbsentFile);
 
-  std::string answer = link + "file";
-  if (kind != QuestionKind::type) answer += fmt::format(" of {} bytes", status.st_size);
+  const bool is_file = S_ISREG(status.st_mode);
+  answer += is_file ? "file" : (S_ISDIR(status.st_mode) ? "folder" : "special file");
+  if (kind == QuestionKind::type) return answer;
+
+  // The size and the time of a folder change with every unrelated entry.
+  answer += fmt::format(" with mode {:o}", status.st_mode & ALLPERMS);
+  if (kind == QuestionKind::permissions || !is_file) return answer;
+
+  answer += fmt::format(" of {} bytes", status.st_size);
   if (kind == QuestionKind::status)
     answer += fmt::format(" at {}.{:09}", status.st_mtim.tv_sec, status.st_mtim.tv_nsec);
   return answer;

@@ -15,13 +15,14 @@ namespace conclave {
 /// `Question` in conclave/_interpreter/_reads.py has the same order.
 enum class QuestionKind : std::uint8_t {
   content,      ///< the bytes of a file
-  type,         ///< whether a path exists, and what it is
-  size,         ///< the type, and the size of a regular file
-  status,       ///< the type, and the size and the modification time of a regular file
+  type,         ///< whether a path exists, what it is, and where a link leads
+  size,         ///< the permissions, and the size of a regular file
+  status,       ///< the permissions, and the size and the modification time of a regular file
   listing,      ///< the entries of a folder that match the last part of the subject; `**` selects the folders
   package,      ///< the status of each file in a folder of installed modules
   variable,     ///< a variable of the shell
   environment,  ///< all variables of the shell, except those that differ between two equal commands
+  permissions,  ///< the type, and the bits of the mode
 };
 
 struct Question {
