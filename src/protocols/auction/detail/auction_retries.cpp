@@ -138,8 +138,11 @@ std::optional<Time> AuctionRetries::next_call_after_failure(Time now, const Sess
   const auto [earlier_attempts, recalls] = failures_of(task.number);
   const std::uint32_t failures = state.attempts - static_cast<std::uint32_t>(state.busy.size());
   const std::uint32_t attempts = earlier_attempts + std::max(1U, failures);
-  const bool recall = recalls > 0 || attempts > context_.options.reawards;
-  const bool ranking_left = attempts > context_.options.reawards && state.attempts > 0 && session.has_untried_bid(at);
+  // An auction that replaces an outdated ranking inherits the awards that were left.
+  const bool has_run_out = attempts > context_.options.reawards;
+  const bool recall = has_run_out || (recalls > 0 && !state.next_is_distrusted);
+  const bool ranking_left =
+      (has_run_out || state.next_is_distrusted) && state.attempts > 0 && session.has_untried_bid(at);
   if ((recall && recalls >= context_.options.recalls.value_or(0)) ||
       !(ranking_left || another_call_may_help(session, at)))
     return std::nullopt;

@@ -1,6 +1,7 @@
 #include "protocols/auction/timing/task_limits.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
@@ -34,6 +35,7 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
         capacity = std::max(capacity, option_in<std::uint32_t>(&member, "capacity").value_or(capacity));
       }
     capacity_ += std::uint64_t{capacity} * agents.count;
+    if (bidder) group_capacities_.emplace_back(agents, capacity);
 
     const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).bandwidth;
     if (link_.bandwidth == Bandwidth{0} || (route > Bandwidth{0} && route < link_.bandwidth)) link_.bandwidth = route;
@@ -42,6 +44,12 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
     seconds_per_operation_ = std::max(seconds_per_operation_, slack.value() / static_cast<double>(speed.flops));
     margin_ = std::max(margin_, option_in<Duration>(bidder, "margin").value_or(plain.margin));
   }
+}
+
+std::uint32_t TaskLimits::capacity_of(AgentId bidder) const {
+  for (const auto& [agents, capacity] : group_capacities_)
+    if (agents.contains(bidder)) return capacity;
+  return std::numeric_limits<std::uint32_t>::max();
 }
 
 Duration TaskLimits::slowest_promise(std::uint64_t operations) const {

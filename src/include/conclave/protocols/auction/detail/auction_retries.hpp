@@ -8,7 +8,8 @@
 // with the same delay run one after the other, because a bidder keeps room for each auction in which it bids.
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
-// auction starts at once and leaves out those that have failed.
+// auction starts at once and leaves out those that have failed. So it does, within the budget, if the next bidder of
+// the ranking is distrusted.
 //
 // After a failed contract for a task with `due`, the next bid gets the award only if its own promise ends by then. If
 // the transfer of the input has used up the promised time, the contract is cancelled at the due time, and the bidder is

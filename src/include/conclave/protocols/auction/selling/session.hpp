@@ -45,6 +45,7 @@ struct TaskState {
   bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (detail/call_times.hpp)
   bool link_busy = false;  ///< it had no award, because its input would have been late or made another one late
   bool next_is_late = false;  ///< The next bid of the ranking promises to end after `due`.
+  bool next_is_distrusted = false;  ///< The next bidder of the ranking is distrusted, so a new ranking is needed.
 };
 
 struct Session {

@@ -8,6 +8,8 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
+#include <vector>
 
 #include "core/estimate.hpp"
 #include "protocols/auction/auction_options.hpp"
@@ -35,6 +37,8 @@ class TaskLimits {
   Duration shared_transfer(std::uint64_t bytes) const;
   /// An upper bound of the number of contracts that all bidders together can hold.
   std::uint64_t capacity() const { return capacity_; }
+  /// The same bound for one bidder. A user's protocol declares no capacity, so it gets the largest number.
+  std::uint32_t capacity_of(AgentId bidder) const;
 
  private:
   /// The time that the slowest bidder promises for one operation, including its `slack`.
@@ -43,6 +47,8 @@ class TaskLimits {
   std::uint32_t doublings_ = 0;
   AgentsEstimate link_;
   std::uint64_t capacity_ = 0;
+  /// The highest capacity in each group of the protocol `bidder`.
+  std::vector<std::pair<AgentRange, std::uint32_t>> group_capacities_;
 };
 
 }  // namespace conclave
