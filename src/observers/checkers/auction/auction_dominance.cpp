@@ -4,6 +4,8 @@
 // of these are probed and nothing between; a coarse grid would walk past the one that pays. For mechanisms that do not
 // claim it, `all` shows the lie that pays.
 //
+// Each further award of a task is probed too, among the bids that were left for it.
+//
 // In a large lot each probe solves an assignment problem. There the prices are bisected: if two prices give the bidder
 // the same task and payment, those between them are not tried. That loses nothing for a mechanism whose allocation is
 // monotone in the price and whose payment is constant or monotone for each task. The verdict says so, and `exhaustive`
@@ -84,13 +86,26 @@ class AuctionDominance final : public Checker {
   /// The position of the task that a bidder gets, and its payment.
   using Won = std::optional<std::pair<std::size_t, Millionths>>;
 
-  /// An auction with the bids as they were.
+  /// An auction with the bids as they were, at its first awards or at a further one.
   struct Original {
     const AuctionName& name;
     const OpenAuction& auction;
     const AuctionReplay& replay;
-    std::vector<ScoredBid> scored;  ///< ascending by task
-    AuctionReplay::Result result;
+    std::set<AgentId> out{};            ///< The bidders that can no longer get the award.
+    std::vector<ConsideredBid> bids{};  ///< The bids that can get it.
+    std::vector<ScoredBid> scored{};    ///< Their scores, ascending by task.
+    AuctionReplay::Result result{};
+
+    /// Scores the bids for one task or more. Those that are out still count for rules that compare bids.
+    template <class PriceOf>
+    std::vector<ScoredBid> score(const std::vector<ConsideredBid>& of_tasks, const PriceOf& price_of) const {
+      std::vector<ScoredBid> all = replay.score(of_tasks, price_of);
+      std::erase_if(all, [this](const ScoredBid& bid) { return out.contains(bid.bidder); });
+      return all;
+    }
+    std::vector<ScoredBid> score(const std::vector<ConsideredBid>& of_tasks) const {
+      return score(of_tasks, [](const BidScored& bid) { return bid.price; });
+    }
   };
   /// One bid of it, whose price is varied.
   struct Probe {
@@ -105,10 +120,41 @@ class AuctionDominance final : public Checker {
   void judge(const AuctionName& name, const OpenAuction& auction) {
     violation_.judging(name);
     const AuctionReplay replay(auction.for_replay());
-    const std::vector<ConsideredBid>& bids = replay.considered();
     if (!replay.mechanism().truthful() && !options_.all) return;
-    Original original{name, auction, replay, replay.score(bids), {}};
-    original.result = replay.settle(original.scored);
+    judge_award({name, auction, replay}, replay.considered());
+
+    for (const auto& [task, awards] : auction.awarded)
+      for (std::size_t attempt = 1; attempt < awards.size(); attempt++)
+        judge_award({name, auction, replay, earlier_winners(auction, awards[attempt])}, bids_for(replay, task));
+  }
+
+  /// Returns the bidders with an earlier award in the auction, except the winner of this one.
+  static std::set<AgentId> earlier_winners(const OpenAuction& auction, const AuctionBook::Award& further) {
+    std::set<AgentId> winners;
+    for (const auto& [task, awards] : auction.awarded)
+      for (const auto& [said, award] : awards)
+        if (task == further.award->task ? award->attempt < further.award->attempt : said.time <= further.said.time)
+          winners.insert(award->bidder);
+    winners.erase(further.award->bidder);
+    return winners;
+  }
+
+  static std::vector<ConsideredBid> bids_for(const AuctionReplay& replay, std::uint64_t task) {
+    std::vector<ConsideredBid> bids;
+    for (const ConsideredBid& bid : replay.considered())
+      if (bid->task == task) bids.push_back(bid);
+    return bids;
+  }
+
+  /// `of_tasks` has all considered bids for the tasks that are awarded.
+  void judge_award(Original original, const std::vector<ConsideredBid>& of_tasks) {
+    for (const ConsideredBid& bid : of_tasks)
+      if (!original.out.contains(bid->bidder)) original.bids.push_back(bid);
+    original.scored = original.score(of_tasks);
+    original.result = original.replay.settle(original.scored);
+
+    const AuctionName& name = original.name;
+    const std::vector<ConsideredBid>& bids = original.bids;
     const std::set<std::size_t> sample = sample_suspects_first(suspects(original), bids.size(), kProbedMax);
     unsampled_ += bids.size() - sample.size();
     for (const std::size_t i : sample) {
@@ -123,7 +169,7 @@ class AuctionDominance final : public Checker {
   /// Returns the positions of the winning bids and then of the best losing ones, which alone are likely to gain.
   static std::vector<std::size_t> suspects(const Original& original) {
     const AuctionReplay& replay = original.replay;
-    const std::vector<ConsideredBid>& bids = replay.considered();
+    const std::vector<ConsideredBid>& bids = original.bids;
     if (bids.size() <= kProbedMax) return {};
 
     std::map<std::pair<std::size_t, AgentId>, std::size_t> positions;
@@ -147,8 +193,8 @@ class AuctionDominance final : public Checker {
     const Original& original = probe.original;
     if (price == probe.bid.price) return won_by(probe.bid.bidder, original.result);
     const std::size_t task = original.replay.position(probe.bid);
-    const std::vector<ScoredBid> changed = original.replay.score(
-        probe.of_task, [&](const BidScored& bid) { return &bid == &probe.bid ? price : bid.price; });
+    const std::vector<ScoredBid> changed =
+        original.score(probe.of_task, [&](const BidScored& bid) { return &bid == &probe.bid ? price : bid.price; });
     std::vector<ScoredBid> bids = original.scored;
     const auto first = std::partition_point(bids.begin(), bids.end(), [&](const auto& bid) { return bid.task < task; });
     const auto last = std::partition_point(first, bids.end(), [&](const auto& bid) { return bid.task == task; });
@@ -168,7 +214,7 @@ class AuctionDominance final : public Checker {
   static std::vector<Millionths> breakpoints(const Probe& probe) {
     const AuctionReplay& replay = probe.original.replay;
     const BidScored& probed = probe.bid;
-    std::vector<ScoredBid> scored = replay.score(probe.of_task);
+    std::vector<ScoredBid> scored = probe.original.score(probe.of_task);
     std::sort(scored.begin(), scored.end(), replay.mechanism().by_score() ? better_score : better_price);
     const Millionths reserve = replay.tasks()[replay.position(probed)].reserve;
     std::set<Millionths> points{probe.cost, reserve};
@@ -189,8 +235,7 @@ class AuctionDominance final : public Checker {
 
   void probe(Probe probe) {
     const AuctionReplay& replay = probe.original.replay;
-    for (const ConsideredBid& bid : replay.considered())
-      if (bid->task == probe.bid.task) probe.of_task.push_back(bid);
+    probe.of_task = bids_for(replay, probe.bid.task);
     probe.honest = utility(probe, result_at(probe, probe.cost));
     probe.prices = breakpoints(probe);
     const std::size_t last = probe.prices.size() - 1;
@@ -250,7 +295,8 @@ const bool registered = CheckerCatalog::add<AuctionDominance>(
      .family = "auction",
      .summary = "truthfulness: no other price earns a bidder more than its true cost",
      .about = "A case is another price that is tried for a bid. It probes up to 32 bids of each auction against their "
-              "16 best rivals, beginning with the winners and the best losers. Without `exhaustive`, it assumes that "
+              "16 best rivals, beginning with the winners and the best losers, and again at each further award. "
+              "Without `exhaustive`, it assumes that "
               "allocation and payment in a large lot are "
               "monotone in the price.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
