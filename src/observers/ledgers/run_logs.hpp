@@ -1,7 +1,9 @@
 // What the engine records beside the events. Observers read it after the run, through RunEnd::logs.
 #pragma once
 
+#include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "core/checker.hpp"
 #include "observers/ledgers/link_contention.hpp"
@@ -13,6 +15,10 @@ struct MovementLog;
 struct RunLogs {
   std::shared_ptr<const MovementLog> movement{};  ///< It is null if no agent has a position.
   LinkContention contention{};
+  std::vector<std::uint32_t> hosts{};  ///< The number of each agent's host.
+
+  /// If the logs are empty, every agent has a host of its own.
+  std::uint32_t host_of(AgentId id) const { return index(id) < hosts.size() ? hosts[index(id)] : index(id); }
 };
 
 /// Returns empty logs if the run has kept none.

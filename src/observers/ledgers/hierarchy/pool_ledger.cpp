@@ -110,19 +110,20 @@ std::vector<TimeWindow> PoolLedger::periods_on(AgentId worker) const {
 
 Duration PoolLedger::paid_time(Time end, bool has_open_jobs) const {
   Duration total{};
-  for (const auto& [first, pool] : pools_) total += paid_time(roster_.group_of(first), end, has_open_jobs);
+  for (const auto& [first, pool] : pools_)
+    for (const AgentId member : pool.members)
+      for (const TimeWindow& period : paid_periods(member, end, has_open_jobs)) total += period.until - period.from;
   return total;
 }
 
-Duration PoolLedger::paid_time(const Group& group, Time end, bool has_open_jobs) const {
-  const Pool& pool = pools_.at(group.agents.first);
+std::vector<TimeWindow> PoolLedger::paid_periods(AgentId worker, Time end, bool has_open_jobs) const {
+  const Pool& pool = pools_.at(roster_.group_of(worker).agents.first);
   const Time until = has_open_jobs || pool.on.size() > pool.least ? end : pool.last_activity;
 
-  Duration total{};
-  for (const AgentId member : pool.members)
-    for (const TimeWindow& period : periods_on(member))
-      total += std::max(Duration(), (period.until == kNever ? until : period.until) - period.from);
-  return total;
+  std::vector<TimeWindow> periods = periods_on(worker);
+  for (TimeWindow& period : periods)
+    period.until = std::max(period.from, period.until == kNever ? until : period.until);
+  return periods;
 }
 
 bool PoolLedger::was_ready_for(AgentId worker, std::uint64_t job) const {

@@ -40,8 +40,8 @@ class PoolLedger {
   std::vector<TimeWindow> periods_on(AgentId worker) const;
   /// The sum of all workers' periods. Those that never stop count until their pool is at rest, or else until `end`.
   Duration paid_time(Time end, bool has_open_jobs) const;
-  /// The same for one group. Requires that it has `elastic`.
-  Duration paid_time(const Group& group, Time end, bool has_open_jobs) const;
+  /// One worker's part of that time. Requires that its group has `elastic`.
+  std::vector<TimeWindow> paid_periods(AgentId worker, Time end, bool has_open_jobs) const;
   /// True if the worker has been ready at some time since the job first began.
   bool was_ready_for(AgentId worker, std::uint64_t job) const;
   /// The time by which all workers that can stop should have done so, if no further task comes. It is kStartOfRun if

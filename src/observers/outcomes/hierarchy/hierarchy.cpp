@@ -32,6 +32,7 @@
 #include "observers/ledgers/run_context.hpp"
 #include "observers/ledgers/run_logs.hpp"
 #include "observers/outcomes/hierarchy/hierarchy_waste.hpp"
+#include "observers/outcomes/hierarchy/host_rent.hpp"
 #include "observers/outcomes/hierarchy/job_changes.hpp"
 #include "observers/outcomes/hierarchy/job_progress.hpp"
 #include "observers/outcomes/hierarchy/prediction_marks.hpp"
@@ -277,9 +278,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     job_changes_.add_to(out);
     progress_.policies().add_to(out);
     if (pool_.is_used()) out["pool"] = {{"starts", pool_.starts()}, {"worker_ns", paid_time(end).count()}};
-    if (const std::optional<Rent> own = rent(end)) {
-      out["paid"] = own->amount;
-      out["paid_hosts"] = own->hosts;
+    if (const std::optional<HostRent> own = rent(end)) {
+      out["paid"] = own->amount();
+      out["paid_hosts"] = own->hosts();
     }
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
@@ -319,8 +320,8 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     if (pool_.is_used())
       figures.add_key(fmt::format("{}, and {} of paid worker time", counted(pool_.starts(), "worker start"),
                                   rounded(paid_time(end))));
-    if (const std::optional<Rent> own = rent(end))
-      figures.add_key(fmt::format("paid {:g} for {}", own->amount, counted(own->hosts, "host")));
+    if (const std::optional<HostRent> own = rent(end))
+      figures.add_key(fmt::format("paid {:g} for {}", own->amount(), counted(own->hosts(), "host")));
     const auto offered_at = [](const auto& job) { return job.second.submitted.value_or(kNever); };
     const auto& [first_id, first] = *std::ranges::min_element(jobs_, {}, offered_at);
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(first_id))
@@ -347,11 +348,6 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   std::vector<Advisory> notes(const RunEnd& end) const override { return progress_.notes(end.at); }
 
  private:
-  /// The cost of the members whose groups have a `host_price`.
-  struct Rent {
-    double amount = 0;
-    std::uint64_t hosts = 0;
-  };
   struct TaskRun {
     std::string name;
     Time started;
@@ -408,23 +404,23 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   /// An elastic pool pays while its workers are on. Any other member that has ever had a place is paid for the whole
   /// period of the work, even if it fails. Returns nothing if no hierarchy has a price.
-  std::optional<Rent> rent(const RunEnd& end) const {
-    std::optional<Rent> total;
+  std::optional<HostRent> rent(const RunEnd& end) const {
+    const bool has_open_jobs = progress_.jobs().count(end.at).open() > 0;
+    std::optional<HostRent> total;
     for (const Group& group : roster_.groups()) {
       const std::optional<PriceRate> price = host_price_of(estimate_, group);
       if (!price || !designing_groups_.contains(&group)) continue;
 
-      const bool is_elastic = pool_.is_elastic(group.agents.first);
-      std::uint64_t hosts = 0;
-      for (const AgentId member : group.agents)
-        hosts += is_elastic ? !pool_.periods_on(member).empty() : ever_placed_.contains(member);
-      const double time_s = is_elastic
-                                ? seconds(pool_.paid_time(group, end.at, progress_.jobs().count(end.at).open() > 0))
-                                : static_cast<double>(hosts) * seconds(end.measured.until - end.measured.from);
-
       if (!total) total.emplace();
-      total->amount += price->for_seconds(time_s);
-      total->hosts += hosts;
+      for (const AgentId member : group.agents) {
+        const std::uint32_t host = logs_of(end).host_of(member);
+        if (pool_.is_elastic(member)) {
+          for (const TimeWindow& period : pool_.paid_periods(member, end.at, has_open_jobs))
+            total->add(host, *price, period);
+        } else if (ever_placed_.contains(member)) {
+          total->add(host, *price, end.measured);
+        }
+      }
     }
     return total;
   }

@@ -96,8 +96,8 @@ std::vector<ResultKeys> hierarchy_course_keys() {
       {"pool{starts worker_ns}", "starts of workers under `elastic`, and the sum of the times for which they were on"},
       {"paid",
        "the members' `host_price` times `pool.worker_ns` under `elastic`, and otherwise times the period of the work "
-       "for each member that has had a place"},
-      {"paid_hosts", "the members that `paid` includes"},
+       "for each member that has had a place; members that share a host pay it once"},
+      {"paid_hosts", "the hosts that `paid` includes"},
       {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_shared_ns stale_refused reorganisations", "changes of the structure"},
       {"places_taken", "places that members have taken, from the events `member_joined` and `structure_ready`"},
