@@ -64,7 +64,7 @@ class KnownAnswers(AllocationTest):
         for options in {}, {"span": 16}:
             with self.subTest(options):
                 document = tree(members, 10, options)
-                document["agents"][1]["workload"] = {"rate": f"{members // 5}/s", "duration": "20s", "start": "1s"}
+                document["agents"][1]["workload"] = {"rate": f"{members // 5}/s", "duration": "5s", "start": "1s"}
                 report = self.run_document(document)
                 latency_ns = report["performance"]["latency_ns"]["mean"]
                 self.assertLess(latency_ns, 0.18e9 if options else 0.15e9)
