@@ -259,7 +259,7 @@ void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, c
 
 BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResources& resources) {
   TimeWindow offers = account.offer_period(end);
-  Duration worst{};
+  Duration worst{}, quickest = kLongestDuration;
   Time last = offers.from, oldest_open = kNever;
   std::int64_t units = 0;
   account.each(end, [&](const WorkUnit& unit) {
@@ -267,6 +267,7 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
     if (unit.state == WorkState::open) oldest_open = std::min(oldest_open, unit.offered);
     if (unit.state != WorkState::completed) return;
     worst = std::max(worst, unit.ended - unit.offered);
+    quickest = std::min(quickest, unit.ended - unit.offered);
     last = std::max(last, unit.ended);
   });
 
@@ -290,7 +291,10 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
 
   // This saves the sound runs a further pass over their units.
   const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
-  if (units >= kOfferingStepsLeast && !all_were_quick) add_congestion(trend, account, end, resources);
+  // The tasks of one job are a single batch, even if a link hands them over one after the other.
+  const bool is_batch =
+      !account.kind().declared && worst > Duration::zero() && offers.until - offers.from < quickest / 16;
+  if (units >= kOfferingStepsLeast && !all_were_quick && !is_batch) add_congestion(trend, account, end, resources);
 
   // Uplinks that stay busy until the backlog is cleared outrank a resource that is full only while work is offered.
   if (const auto uplinks = trend.saturated == true ? resources.rotating_uplinks(account, end) : std::nullopt)

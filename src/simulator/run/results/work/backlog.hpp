@@ -2,7 +2,7 @@
 //
 // The backlog must rise steadily, and by more than random arrivals explain. Lost units, stalls after which the system
 // catches up, and an empty pipeline that fills do not count. A rise always counts if a link or message handler of the
-// work's family was congested.
+// work's family was congested, unless the work has no workload and was all offered in a fraction of its least latency.
 //
 // The test reads only units of work, so it serves every kind of work. A threshold on utilisation would miss limits that
 // are not resources, such as a client's sessions or a provider's quota. The test is statistical, so a short run can
