@@ -10,8 +10,9 @@ namespace conclave {
 /// Gives a group without stated costs its `host_price` as `time_cost`, or notes that the price has no effect.
 void derive_time_cost(BidderOptions& options, const Deployment& deployment, Derivation& derivation);
 
-/// Reports a strategy that assumes sampled costs.
-void check_time_cost(const BidderOptions& options, const Value& written, Diagnostics& diagnostics);
+/// Reports a strategy that assumes sampled costs, and a price in whose unit of money the tasks cost too little.
+void check_time_cost(const BidderOptions& options, const Deployment& deployment, const Value& written,
+                     Diagnostics& diagnostics);
 
 /// Replaces the sampled costs of a bidder with `time_cost`, unless its row of `members` states its costs.
 void apply_time_cost(const BidderOptions& options, const Group& group, AgentId bidder, const NetworkEstimate& estimate,
