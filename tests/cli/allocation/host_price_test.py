@@ -69,6 +69,21 @@ class HostPrice(Sweeps):
         self.assertAlmostEqual(0.01 * hierarchy["pool"]["worker_ns"] / 1e9, hierarchy["paid"])
         self.assertAlmostEqual(2 * 4 * (1 + 4 + 2) * 0.01, hierarchy["paid"], delta=0.01)
 
+    def test_members_that_share_a_host_pay_it_once(self) -> None:
+        shared = "platform.star={hosts: 6, cores: 4}", "agents.member.hosts=[host-0, host-1]"
+        result = self.priced(TEAM, *shared)
+        self.assertAlmostEqual(2 * 0.01 * period_s(result), result["outcome"]["hierarchy"]["paid"])
+        self.assertEqual(2, result["outcome"]["hierarchy"]["paid_hosts"])
+
+        pool = self.priced(TEAM, *shared, "agents.member.hierarchy_member.elastic={least: 0, start_up: 1s, keep_alive: 2s}")
+        self.assertAlmostEqual(2 * 2 * (1 + 4 + 2) * 0.01, pool["outcome"]["hierarchy"]["paid"], delta=0.01)
+
+    def test_a_unit_of_money_in_which_rounding_would_choose_the_winner_is_refused(self) -> None:
+        small = "agents.seller.auctioneer.tasks=[{operations: 100Mf}]"
+        result = self.conclave("run", self.write("s.yaml", MARKET), f"--set={small}", "--set=agents.worker.host_price=0.4/h")
+        self.assertIn("in a smaller unit of money", self.expect(USAGE, result).stderr)
+        self.assertAlmostEqual(3 * 0.05 * 400 / 3600, self.paid(small, "agents.worker.host_price=400/h"), places=5)
+
     def test_a_hierarchy_that_sells_its_tasks_pays_for_both(self) -> None:
         result = self.priced(TEAM, "agents.member.stack=[auctioned, hierarchy_member]", "measure=jobs",
                              "agents.member.auctioned.auctioneer={bidders: worker, invite: 2}",

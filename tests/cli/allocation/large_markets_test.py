@@ -23,6 +23,17 @@ class Samples(AllocationTest):
                                     checks=[{"auction_dominance": {"all": True}}])
             self.assertEqual(["auction_dominance"], failed_checks(self.run_document(document, code=1)), seed)
 
+    def test_the_winner_of_a_further_award_is_probed(self):
+        faults = [{"behaviour": "shade_bids", "factor": 0, "agents": "bidder[0]"},
+                  {"behaviour": "no_show", "stage": "award", "agents": "bidder[0]"}]
+        members = [{"cost": 60}]  # The cheat could gain nothing by any price.
+        for bidders in 3, 200:
+            for mechanism, failed in ("first_price", ["auction_dominance"]), ("second_price", []):
+                document = short_market(bidders, {"mechanism": mechanism}, {"requests": 1}, faults=faults,
+                                        bidder={"members": members + (bidders - 1) * [{}]},
+                                        checks=[{"auction_dominance": {"all": True}}])
+                self.assertEqual(failed, failed_checks(self.run_document(document, code=len(failed))))
+
     def test_a_sample_of_bids_is_marked(self):
         document = short_market(40, {"mechanism": "second_price"}, {"requests": 1}, checks=["auction_dominance"])
         self.assertIn("a sample of the 40 bids", str(self.run_document(document)["checks"]))
@@ -40,7 +51,21 @@ class Samples(AllocationTest):
         self.assertEqual(0, self.run_document(document)["outcome"]["auction"]["gap"])
 
 
+class Cheats(AllocationTest):
+    def test_cheats_that_bid_nothing_stop_winning_although_tasks_overlap(self):
+        faults = [{"behaviour": "shade_bids", "factor": 0, "agents": "bidder[0..3]"},
+                  {"behaviour": "no_show", "stage": "start", "agents": "bidder[0..3]"}]
+        for mechanism, every in ("contract_net", "2s"), ("contract_net", "700ms"), ("confirmed_contract_net", "700ms"):
+            options = {"mechanism": mechanism, "tasks": [{"operations": "10Gf"}], "busy_wait": "1h"}
+            report = self.run_document(short_market(24, options, {"requests": 150, "every": every}, faults=faults))
+            self.assertEqual(150, report["outcome"]["auction"]["done"])
+            self.assertLessEqual(report["outcome"]["auction"]["contract_ends"]["late"], 4 * 4, (mechanism, every))
+
+
 class Cores(AllocationTest):
+    def test_the_tasks_of_one_job_are_no_growing_backlog(self):
+        self.assertNotIn("kept growing", str(self.run_document(sold_job({"tasks": 100, "work": "10Gf"}, 100))["notes"]))
+
     def done(self, bidder=None):
         document = short_market(4, {"tasks": [{"operations": "10Gf"}]}, {"requests": 32, "every": "100ms"}, bidder=bidder,
                                 platform={"star": {"cores": 8}})
