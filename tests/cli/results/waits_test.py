@@ -104,6 +104,39 @@ KITCHEN = '''\
 import conclave
 
 
+@conclave.message
+class Greeting:
+    pass
+
+
+@conclave.protocol("oven", traits=conclave.Traits(serves="loaves"))
+class Oven(conclave.Agent):
+    """Greets the next oven at each order, and bakes one loaf at a time for a second."""
+
+    def on_start(self):
+        self.queue = []
+
+    def on_request(self, number, payload_bytes):
+        self.emit(conclave.WorkUnitStarted(kind="loaves", number=number, request=number))
+        self.send(1 - self.id, Greeting())
+        self.queue.append(number)
+        if len(self.queue) == 1:
+            self.bake()
+
+    def bake(self):
+        self.emit(conclave.WorkUnitReached(kind="loaves", number=self.queue[0], stage="the baking", executes=True))
+        self.set_timer("baking", 1)
+
+    def on_timer(self, key):
+        self.emit(conclave.WorkUnitEnded(kind="loaves", number=self.queue.pop(0)))
+        if self.queue:
+            self.bake()
+
+    @conclave.on(Greeting)
+    def greeting(self, sender, greeting):
+        pass
+
+
 @conclave.protocol("kitchen", uses_host=True, traits=conclave.Traits(serves="orders"))
 class Kitchen(conclave.Agent):
     """Cooks each order for 100 ms, and serves the cooked ones every second."""
@@ -419,6 +452,13 @@ def jobs(job, *faults, members=3, requests=1, **member):
          "workload": {"requests": requests, "every": "1ms", "start": "1s"}}]}
 
 
+def conversations(*faults, load, **client):
+    calls = {"input_tokens": 10, "output_tokens": 10, **client.pop("calls", {})}
+    return {"faults": list(faults), "agents": [
+        {"group": "provider", "stack": ["model_provider"], "model_provider": {"models": [{"name": "a", "first_token": "1s"}]}},
+        {"group": "user", "stack": ["model_client"], "model_client": {"calls": calls, **client}, "workload": load}]}
+
+
 class Stages(WaitsTest):
     def assert_parts(self, parts, **expected_ms):
         for part, time in expected_ms.items():
@@ -444,13 +484,37 @@ class Stages(WaitsTest):
         self.assertAlmostEqual(400 * MS / 13, stages["tasks of a higher priority"], delta=MS)
 
     def test_a_conversation_waits_for_its_tools_between_its_calls(self):
-        calls = {"turns": 3, "tool_time": "2s", "input_tokens": 10, "output_tokens": 10}
-        self.assert_parts(self.waits({"agents": [
-            {"group": "provider", "stack": ["model_provider"], "model_provider": {"models": [{"name": "a", "first_token": "1s"}]}},
-            {"group": "user", "stack": ["model_client"], "model_client": {"calls": calls}, "workload": {"requests": 1}},
-        ]})["mean_ns"], timer=7000, waiting=0)
+        document = conversations(load={"requests": 1}, calls={"turns": 3, "tool_time": "2s"})
+        self.assert_parts(self.waits(document)["mean_ns"], timer=7000, waiting=0)
         path = self.expect(OK, self.conclave("waits", "a.yaml", "--unit", "slowest")).stdout
         self.assertEqual(2, len(re.findall(r"it waits for its next call:\n +\S+ s +2 s +timer", path)), path)
+
+    def test_the_generation_for_earlier_requests_is_earlier_work(self):
+        for load, queue_ms in ({"every": "100ms"}, 1800), ({"burst": 5}, 2000):
+            waits = self.waits(conversations(load={"requests": 5, **load}, outstanding=1))
+            self.assert_parts(waits["mean_ns"], timer=1000, earlier_work=queue_ms)
+
+    def test_the_timeout_of_a_call_is_not_its_backoff(self):
+        loss = {"link": "loss", "probability": "100%", "until": "1s"}
+        timeout, _, backoff = self.waits(conversations(loss, load={"requests": 1}, caller={"timeout": "5s"}))["timers"]
+        self.assertEqual(("agents.user.model_client.caller.timeout", 5000 * MS), (timeout["option"], timeout["mean_ns"]))
+        self.assertEqual(["lost"], [fault["what"] for fault in timeout["faults"]])
+        self.assertEqual("model_client.pause_before_call", backoff["name"])
+
+    def test_a_users_service_is_its_own_only_once_and_needs_no_lost_greeting(self):
+        self.write("kitchen.py", KITCHEN)
+        waits = self.waits({"python": ["kitchen.py"], "faults": [{"link": "loss", "probability": "100%"}], "agents": [
+            {"group": "oven", "count": 2, "stack": ["oven"], "workload": {"requests": 3, "every": "100ms"}}]})
+        self.assert_parts(waits["mean_ns"], timer=1000, earlier_work=900)
+        self.assertEqual([], waits["timers"][0]["faults"])
+
+    def test_a_stop_gets_only_its_own_part_of_a_timer(self):
+        """The leader's silence lets the timer run from about 4 s to 6 s."""
+        silence = {"behaviour": "omit", "sends": "100%", "agents": "replica[0]"}
+        pause = {"behaviour": "pause", "agents": "replica[0]", "at": "5900ms", "lasts": "1s"}
+        timer = self.waits(cluster("pbft", silence, pause, load={"requests": 1, "start": "3s"}))["timers"][0]
+        self.assertEqual(2000 * MS, timer["mean_ns"])
+        self.assertAlmostEqual(100 * MS, timer["faults"][0]["mean_ns"], delta=5 * MS)
 
     def test_a_pause_in_a_computation_is_a_stop(self):
         pause = {"behaviour": "pause", "agents": "bidder", "at": "2s", "lasts": "800ms"}

@@ -32,7 +32,7 @@ class ConversationStages final : public StageTracker {
         add_call(event, sent->retry > 0, sent->provider, known->second.stages);
     } else if (const auto* paused = record.as<ConversationPaused>()) {
       if (const auto known = open_.find({event.agent, paused->session, paused->conversation}); known != open_.end())
-        known->second.stages.push_back({event, "its next call", UnitStage::Role::execution});
+        known->second.stages.push_back({event, "its next call"});
     } else if (const auto* ended = record.as<ConversationEnded>()) {
       auto known = open_.extract({event.agent, ended->session, ended->conversation});
       if (!known) return;
@@ -68,7 +68,7 @@ class ConversationStages final : public StageTracker {
       stages.back().role = UnitStage::Role::attempt;
       stages.back().holder = provider;
     }
-    stages.push_back({event, after_call_});
+    stages.push_back({event, after_call_, UnitStage::Role::execution});
   }
 
   const std::string_view after_call_ = waits_after("models", ConversationBegan::kName);

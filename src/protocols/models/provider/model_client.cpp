@@ -9,6 +9,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "core/timer_meanings.hpp"
 #include "core/timer_names.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/longest_conversation.hpp"
@@ -205,7 +206,8 @@ const bool registered =
     declare_promises("model_client", {.checks = "model_progress",
                                       .timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap",
                                       .longest_bound = longest_conversation}) &&
-    declare_timers(kModelClient, {{kOtherTimers, "caller"}});
+    declare_timers(kModelClient, {{kOtherTimers, "caller.timeout"}}) &&
+    add_timer_meaning({.component = kModelClient, .timer = "caller.timeout", .if_other_length = "pause_before_call"});
 
 }  // namespace
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/promises.hpp"
+#include "core/timer_meanings.hpp"
 #include "core/timer_names.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -131,7 +132,8 @@ const bool registered =
                     "output_tokens: 300 } } }",
          .traits = {.reads = "crypto if consensus_client is given", .idle_when_silent = true, .known_peers = true}}) &&
     declare_promises("model_voter", {.timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap"}) &&
-    declare_timers("model_voter", {{kOtherTimers, "caller"}});
+    declare_timers("model_voter", {{kOtherTimers, "caller.timeout"}}) &&
+    add_timer_meaning({.component = "model_voter", .timer = "caller.timeout", .if_other_length = "pause_before_call"});
 
 }  // namespace
 }  // namespace conclave

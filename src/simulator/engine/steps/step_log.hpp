@@ -84,6 +84,7 @@ struct LoggedMiss {
   Time time;
   AgentId from{};
   std::uint64_t message = 0;
+  const RecordType* type = nullptr;
 };
 
 /// The name that a component has given to one timer during the run.

@@ -188,7 +188,7 @@ void StepRecorder::note_transfer(const Agent& from, std::uint64_t message) {
 void StepRecorder::note_missed(const Agent& to, const Carried& message, Time now) {
   std::vector<LoggedMiss>& misses = details_of(to.id).misses;
   if (misses.size() < kMissesPerPeriod || now - misses[misses.size() - kMissesPerPeriod].time >= kMissPeriod)
-    misses.push_back({now, message.id.from, message.id.number});
+    misses.push_back({now, message.id.from, message.id.number, message.body->type});
 }
 
 void StepRecorder::note_tcp_copy(const Agent& from, AgentId to, const TcpMessage& message, const TcpPassage& passage) {

@@ -37,16 +37,16 @@ void LossLog::add_stopped_copy(const Event& drop, const Circumstance& reason) {
   std::vector<StoppedMessage>& own = stopped_[index(drop.peer)];
   auto known = std::ranges::lower_bound(own, drop.message, {}, &StoppedMessage::number);
   if (known == own.end() || known->number != drop.message) {
-    known = own.insert(known, {drop.message, drop.time, drop.agent});
+    known = own.insert(known, {drop.message, drop.time, drop.agent, drop.type});
   } else {
     known->receiver = kNobody;
   }
   known->copies.add(reason);
 }
 
-StoppedCopies LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after,
-                                      const StopAt& stop_at) const {
-  StoppedCopies all;
+StoppedAttempt LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after,
+                                       const StopAt& stop_at) const {
+  StoppedAttempt all;
   if (index(sender) >= stopped_.size()) return all;
   const std::vector<StoppedMessage>& own = stopped_[index(sender)];
   for (auto each = std::ranges::lower_bound(own, first, {}, &StoppedMessage::number);
@@ -54,10 +54,11 @@ StoppedCopies LossLog::stopped_copies(AgentId sender, std::uint64_t first, std::
     // The loss of a message has no effect if its receiver is down.
     const Circumstance stop = each->receiver == kNobody ? Circumstance() : stop_at(each->receiver, each->time);
     if (stop.what == Circumstance::What::down) {
-      all.add(stop);
+      all.copies.add(stop);
     } else {
-      all.add(each->copies);
+      all.copies.add(each->copies);
     }
+    all.kinds.push_back(each->type);
   }
   return all;
 }

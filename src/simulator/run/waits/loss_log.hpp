@@ -32,6 +32,12 @@ class StoppedCopies {
   Circumstance reason_;
 };
 
+/// The copies that one step has sent in vain, and the kinds of their messages.
+struct StoppedAttempt {
+  StoppedCopies copies{};
+  std::vector<const RecordType*> kinds{};
+};
+
 class LossLog {
  public:
   /// Takes a `dropped` event, or an emitted FaultInjected.
@@ -42,7 +48,7 @@ class LossLog {
 
   /// Returns the dropped copies of the sender's messages from `first` to before `after`. The reason `down` means that
   /// its agent was down, or that the sender's host was off.
-  StoppedCopies stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after, const StopAt& stop_at) const;
+  StoppedAttempt stopped_copies(AgentId sender, std::uint64_t first, std::uint64_t after, const StopAt& stop_at) const;
   /// Returns the entry of the fault that last did this to the agent up to that time, or kNoFaultEntry.
   std::uint32_t fault_behind(Circumstance::What what, AgentId agent, Time time) const;
   /// The time at which a message was first dropped, or a fault first reported; kNever if there was neither.
@@ -53,6 +59,7 @@ class LossLog {
     std::uint64_t number = 0;
     Time time{};                 ///< When its first copy was dropped.
     AgentId receiver = kNobody;  ///< It is kNobody if several copies were dropped.
+    const RecordType* type = nullptr;
     StoppedCopies copies{};
   };
 

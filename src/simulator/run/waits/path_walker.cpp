@@ -204,21 +204,26 @@ void PathWalker::add_stop(StepId id, Cutter& cutter) const {
   cutter.take_rest(WaitPart::waiting);
 }
 
-Circumstance PathWalker::stopper_of_attempt(StepId expiry) {
+Circumstance PathWalker::stopper_of_attempt(StepId expiry,
+                                            const std::function<bool(const RecordType* kind)>& is_needed_later) {
   const auto [setter, start] = graph_.origin(expiry);
   if (!start || start->copies == 0) return {};
   const std::vector<LoggedStep>& steps = graph_.log().agents[index(setter.agent)].steps;
   const std::uint64_t first = steps[setter.position].first_message, after = steps[setter.position + 1].first_message;
 
   if (!misses_) collect_misses();
-  StoppedCopies stopped = losses_.stopped_copies(setter.agent, first, after,
-                                                 [this](AgentId agent, Time time) { return stop_at(agent, time); });
+  StoppedAttempt stopped = losses_.stopped_copies(setter.agent, first, after,
+                                                  [this](AgentId agent, Time time) { return stop_at(agent, time); });
   for (auto miss = misses_->lower_bound({setter.agent, first});
-       miss != misses_->end() && miss->first < std::pair(setter.agent, after); ++miss)
-    stopped.add(miss->second);
+       miss != misses_->end() && miss->first < std::pair(setter.agent, after); ++miss) {
+    stopped.copies.add(miss->second.copies);
+    stopped.kinds.push_back(miss->second.type);
+  }
+
+  const Circumstance reason = stopped.copies.reason_for_all(start->copies);
+  if (!reason || std::ranges::none_of(stopped.kinds, is_needed_later)) return {};
 
   // An outage also drops the messages from the host that is off, so the receiver is named only if it was stopped.
-  const Circumstance reason = stopped.reason_for_all(start->copies);
   const bool is_bystander = reason.what == Circumstance::What::down &&
                             faults_.downtimes(reason.agent, {graph_[setter].done, graph_[expiry].arrived}).empty();
   return is_bystander ? Circumstance() : reason;
@@ -226,9 +231,13 @@ Circumstance PathWalker::stopper_of_attempt(StepId expiry) {
 
 void PathWalker::collect_misses() {
   auto& misses = misses_.emplace();
-  for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++)
-    for (const LoggedMiss& miss : graph_.details(AgentId{each}).misses)
-      misses[{miss.from, miss.message}].add(stop_at(AgentId{each}, miss.time));
+  for (std::uint32_t each = 0; each < graph_.log().agents.size(); each++) {
+    for (const LoggedMiss& miss : graph_.details(AgentId{each}).misses) {
+      MissedMessage& missed = misses[{miss.from, miss.message}];
+      missed.type = miss.type;
+      missed.copies.add(stop_at(AgentId{each}, miss.time));
+    }
+  }
 }
 
 const Downtime* PathWalker::downtime_at(AgentId agent, Time time) const {

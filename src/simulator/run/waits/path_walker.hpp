@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -35,13 +36,20 @@ class PathWalker {
   /// reached the very step that began it, so the unit has itself caused each step in between.
   bool walk(const PathStretch& stretch, std::vector<PathSegment>& segments);
 
-  /// Returns the one fault that has stopped every copy which the setter of this timer has sent, if there is one.
-  Circumstance stopper_of_attempt(StepId expiry);
+  /// Returns the one fault that has stopped every copy which the setter of this timer has sent, if there is one. Those
+  /// messages were an attempt only if the unit has later needed one of their kinds.
+  Circumstance stopper_of_attempt(StepId expiry, const std::function<bool(const RecordType* kind)>& is_needed_later);
   /// Says whether the agent was down or paused at this time.
   Circumstance stop_at(AgentId agent, Time time) const;
+  /// Returns null if the agent was running at this time.
+  const Downtime* downtime_at(AgentId agent, Time time) const;
 
  private:
   class Cutter;
+  struct MissedMessage {
+    const RecordType* type = nullptr;
+    StoppedCopies copies{};
+  };
 
   void add_time_at_agent(const LoggedStep& step, Cutter& cutter) const;
   void add_busy_time(Time from, const Circumstance& slow, Cutter& cutter) const;
@@ -52,8 +60,6 @@ class PathWalker {
   bool leads_to_beginning(StepId id, const PathStretch& stretch);
   bool ran_on_busy_link(StepId expiry, StepId setter) const;
   void collect_misses();
-  /// Returns null if the agent was running at this time.
-  const Downtime* downtime_at(AgentId agent, Time time) const;
   Circumstance stop_of(AgentId agent, const Downtime& downtime) const;
   /// Says whether a benign fault of this kind impaired the agent during the window.
   Circumstance impairment_of(AgentId agent, BenignFault kind, TimeWindow during) const;
@@ -67,7 +73,7 @@ class PathWalker {
   std::vector<char> is_impaired_;  ///< For each agent, whether it was ever stopped, slow, or had a faulty disk.
   std::map<AgentId, std::vector<LoggedTcpCopy>> tcp_copies_;  ///< Each list is ordered by message and receiver.
   /// The copies that have reached stopped processes, by their sender and message. It is collected when it is needed.
-  std::optional<std::map<std::pair<AgentId, std::uint64_t>, StoppedCopies>> misses_;
+  std::optional<std::map<std::pair<AgentId, std::uint64_t>, MissedMessage>> misses_;
 };
 
 }  // namespace conclave

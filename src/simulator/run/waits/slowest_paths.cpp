@@ -67,6 +67,30 @@ nlohmann::ordered_json stored_wait(RunPaths& paths, const AlikeSegments& alike) 
   return wait;
 }
 
+/// Joins the pieces into which a fault or a milestone has divided one timer. It keeps the facts of its longest piece.
+std::vector<PathSegment> with_whole_timers(std::span<const PathSegment> segments) {
+  std::vector<PathSegment> joined;
+  Duration longest{};
+  for (const PathSegment& segment : segments) {
+    const bool continues = segment.part == WaitPart::timer && !joined.empty() &&
+                           joined.back().part == WaitPart::timer && joined.back().step == segment.step;
+    if (!continues) {
+      joined.push_back(segment);
+      longest = segment.length();
+      continue;
+    }
+
+    PathSegment& whole = joined.back();
+    whole.until = segment.until;
+    if (segment.length() > longest) {
+      longest = segment.length();
+      whole.beside = segment.beside;
+      whole.waits_for = segment.waits_for;
+    }
+  }
+  return joined;
+}
+
 nlohmann::ordered_json stored_waits(RunPaths& paths, std::span<const PathSegment> segments, Duration latency) {
   std::map<std::tuple<WaitPart, std::uint32_t, std::uint32_t, std::string_view>, AlikeSegments> by_kind;
   for (const PathSegment& segment : segments) {
@@ -97,7 +121,7 @@ void SlowestPaths::read_paths(RunPaths& paths) {
     const std::vector<PathSegment> segments = paths.path(kind, unit);
     value_[kind.name] = {{"ended_ns", nanoseconds(unit.ended)},
                          {"steps", stored_steps(paths, segments)},
-                         {"waits", stored_waits(paths, segments, unit.latency())}};
+                         {"waits", stored_waits(paths, with_whole_timers(segments), unit.latency())}};
   }
 }
 

@@ -29,8 +29,8 @@ void append_segment(const PathSegment& segment, std::vector<PathSegment>& segmen
   }
 }
 
-/// Gives the segment the words of the last milestone before it. A part that is told by its stage is divided at the
-/// milestones within it.
+/// Gives the segment the words of the last milestone before it. A timer, or a part that is told by its stage, is
+/// divided at the milestones within it.
 void append_at_milestones(PathSegment segment, std::span<const UnitStage> latest_first,
                           std::vector<PathSegment>& segments) {
   for (const UnitStage& stage : latest_first) {
@@ -40,7 +40,7 @@ void append_at_milestones(PathSegment segment, std::span<const UnitStage> latest
       segment.waits_for = stage.waits_for;
       break;
     }
-    if (!is_told_by_stage(segment.part)) continue;
+    if (segment.part != WaitPart::timer && !is_told_by_stage(segment.part)) continue;
 
     PathSegment later = segment;
     later.from = reached;
@@ -79,6 +79,7 @@ void UnitWalker::walk(const EndedUnit& unit, std::vector<PathSegment>& segments)
       Stage& stage = stages_[after++];
       stage.is_closed = walker_.walk(stage.stretch, plain_);
       stage.end = plain_.size();
+      if (stage.about.role == StageRole::execution) find_own_service(stage, plain_);
     }
 
     count_timers(plain_);
@@ -91,6 +92,8 @@ void UnitWalker::find_stages(const EndedUnit& unit) {
   listed_.clear();
   stages_.clear();
   executions_.clear();
+  own_services_.clear();
+  last_arrivals_.clear();
   if (tracker_) {
     tracker_->list(kind_, {unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.ended}, *this, listed_);
   } else {
@@ -131,13 +134,25 @@ bool UnitWalker::is_fully_known(const PathStretch& stretch) {
 void UnitWalker::count_timers(std::span<const PathSegment> segments) {
   timer_uses_.clear();
   for (const PathSegment& segment : segments) {
-    if (segment.part != WaitPart::timer || timers_[segment.timer].is_service) continue;
+    if (segment.part != WaitPart::timer || is_service(segment.timer)) continue;
     auto use = std::ranges::find(timer_uses_, segment.timer, &TimerUse::timer);
     if (use == timer_uses_.end())
       use = timer_uses_.insert(use, {segment.timer, {}, timers_[segment.timer].value.value_or(Duration())});
     use->total += segment.length();
     use->length = std::max(use->length, segment.length());
   }
+}
+
+bool UnitWalker::is_service(std::uint32_t timer) const {
+  return timers_[timer].is_service || std::ranges::count(own_services_, timer) > 0;
+}
+
+/// A timer that begins an execution and that no option sets is the work itself.
+void UnitWalker::find_own_service(const Stage& stage, std::span<const PathSegment> plain) {
+  if (!stage.is_closed || plain.empty()) return;
+  const PathSegment& first = plain.back();
+  if (first.part == WaitPart::timer && !timers_[first.timer].value && !is_service(first.timer))
+    own_services_.push_back(first.timer);
 }
 
 bool UnitWalker::is_repeated(std::uint32_t timer) const {
@@ -149,7 +164,7 @@ bool UnitWalker::is_repeated(std::uint32_t timer) const {
 Time UnitWalker::start_of_known(std::span<const PathSegment> segments, bool is_closed) const {
   const auto is_unknown = [&](const PathSegment& segment) {
     if (segment.part != WaitPart::timer) return segment.part == WaitPart::waiting;
-    if (timers_[segment.timer].is_service) return false;
+    if (is_service(segment.timer)) return false;
     return (!is_closed && !tracker_) || is_repeated(segment.timer);
   };
   const auto latest = std::ranges::find_if(segments, is_unknown);
@@ -160,21 +175,34 @@ void UnitWalker::add_stage(const EndedUnit& unit, const Stage& stage, std::span<
                            std::vector<PathSegment>& segments) {
   const Time known = start_of_known(plain, stage.is_closed);
   std::uint32_t ended_by = kNoTimer;
-  StepId own_computation;
+  StepId own_computation, own_service;
   for (PathSegment segment : plain) {
     segment.waits_for = stage.about.waits_for;
+    Time fault_began = segment.from;
     if (segment.until <= known) {
       if (segment.until == known) ended_by = segment.timer;
-      segment.beside = fault_of(stage, segment);
+      std::tie(segment.beside, fault_began) = fault_of(stage, segment);
       segment.part = WaitPart::waiting;
       segment.running = std::exchange(segment.timer, ended_by);
+    } else if (segment.part == WaitPart::timer && is_service(segment.timer) &&
+               serves_another_unit(unit, stage, segment.step, own_service)) {
+      segment.part = WaitPart::earlier_work;
+      segment.timer = kNoTimer;
     } else if (segment.part == WaitPart::timer) {
-      segment.beside = fault_of(stage, segment);
+      std::tie(segment.beside, fault_began) = fault_of(stage, segment);
     } else if (segment.part == WaitPart::computation) {
       segment.part = part_of_computation(unit, stage, segment.step, own_computation);
     } else if (!stage.is_closed && (segment.part == WaitPart::travel || segment.part == WaitPart::transfer) &&
                has_served_earlier_unit(segment.step, unit)) {
       segment.part = WaitPart::earlier_work;
+    }
+
+    if (fault_began > segment.from) {
+      PathSegment with_fault = segment;
+      with_fault.from = fault_began;
+      append_at_milestones(with_fault, stage.within, segments);
+      segment.until = fault_began;
+      segment.beside = {};
     }
     append_at_milestones(segment, stage.within, segments);
   }
@@ -197,15 +225,49 @@ WaitPart UnitWalker::part_of_computation(const EndedUnit& unit, const Stage& sta
   return WaitPart::computation;
 }
 
-/// Takes a segment of the plain path that is a timer, or becomes `waiting`.
-Circumstance UnitWalker::fault_of(const Stage& stage, const PathSegment& segment) {
+/// Takes the expiry of a timer that simulates a service. `own` is the latest one of the stage that is the unit's.
+bool UnitWalker::serves_another_unit(const EndedUnit& unit, const Stage& stage, StepId expiry, StepId& own) {
+  if (stage.is_closed && stage.stretch.first) return false;
+
+  // An execution ends with the unit's own service, even if that has made way for a unit which ends earlier.
+  if (stage.about.role == StageRole::execution) {
+    if (!own) own = expiry;
+    if (own.agent == expiry.agent && graph_[own].number == graph_[expiry].number) return false;
+  }
+  return has_served_earlier_unit(expiry, unit);
+}
+
+/// Takes a segment of the plain path that is a timer, or becomes `waiting`. Also returns the time from which the fault
+/// stands beside it.
+std::pair<Circumstance, Time> UnitWalker::fault_of(const Stage& stage, const PathSegment& segment) {
   const bool is_timer = segment.part == WaitPart::timer;
-  if (const Circumstance stopper = is_timer ? walker_.stopper_of_attempt(segment.step) : Circumstance()) return stopper;
+  if (is_timer) {
+    const auto is_needed_later = [&](const RecordType* kind) { return is_sent_later(segment.step, kind); };
+    if (const Circumstance stopper = walker_.stopper_of_attempt(segment.step, is_needed_later))
+      return {stopper, segment.from};
+  }
 
   const Time last = segment.until - Duration(1);
   AgentId needed = stage.about.holder;
   if (needed == kNobody && is_timer && tracker_) needed = tracker_->relied_on(segment.step.agent, last);
-  return needed == kNobody ? Circumstance() : walker_.stop_at(needed, last);
+  const Downtime* downtime = needed == kNobody ? nullptr : walker_.downtime_at(needed, last);
+  if (!downtime) return {Circumstance(), segment.from};
+  return {walker_.stop_at(needed, last), downtime->began};
+}
+
+/// Returns whether the unit's path has a message of this kind from the timer's agent after the expiry.
+bool UnitWalker::is_sent_later(StepId expiry, const RecordType* kind) {
+  if (last_arrivals_.empty()) {
+    for (const Stage& stage : stages_) {
+      for (StepId id = stage.stretch.last; id && graph_[id].arrived > stage.stretch.from; id = graph_.origin(id).parent)
+        if (const LoggedStep& step = graph_[id]; step.type)
+          last_arrivals_.try_emplace({step.source, step.type->tag}, step.arrived);
+    }
+  }
+
+  if (!kind) return false;
+  const auto last = last_arrivals_.find({index(expiry.agent), kind->tag});
+  return last != last_arrivals_.end() && last->second >= graph_[expiry].arrived;
 }
 
 bool UnitWalker::has_served_earlier_unit(StepId step, const EndedUnit& unit) {

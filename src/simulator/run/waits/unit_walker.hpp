@@ -4,18 +4,22 @@
 //
 //   1. Computation is the unit's own only in an execution, and is `earlier_work` elsewhere. If the unit has not itself
 //      caused all steps of the stage, so is the travel of a step that has also led to the end of an earlier unit.
+//      The same holds for a timer that simulates the service of an earlier unit.
 //   2. A timer that has run for more than its length only shows that something else was in the way. The stage is then
 //      `waiting` until that timer's last expiry. The failed attempts of one task count together.
 //   3. The time before a later offer or a stop is `waiting`. In a kind without stages, so is the time until the expiry
 //      of a timer that the unit has not caused.
 //
-// A fault stands beside a timer or `waiting` only as a fact of the unit: it has stopped all that was sent with the
-// timer, or the agent that held the unit or led the timer's agent was stopped.
+// A fault stands beside a timer or `waiting` only as a fact of the unit. Either it has stopped all that was sent with
+// the timer, and the path has such a message later. Or the agent that held the unit or led the timer's agent was
+// stopped, and then the fault stands only beside the time of that stop.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "observers/ledgers/work_stages.hpp"
@@ -57,7 +61,11 @@ class UnitWalker final : private EventSteps {
   void add_stage(const EndedUnit& unit, const Stage& stage, std::span<const PathSegment> plain,
                  std::vector<PathSegment>& segments);
   WaitPart part_of_computation(const EndedUnit& unit, const Stage& stage, StepId step, StepId& own);
-  Circumstance fault_of(const Stage& stage, const PathSegment& segment);
+  bool is_service(std::uint32_t timer) const;
+  void find_own_service(const Stage& stage, std::span<const PathSegment> plain);
+  bool serves_another_unit(const EndedUnit& unit, const Stage& stage, StepId expiry, StepId& own);
+  std::pair<Circumstance, Time> fault_of(const Stage& stage, const PathSegment& segment);
+  bool is_sent_later(StepId expiry, const RecordType* kind);
   bool has_served_earlier_unit(StepId step, const EndedUnit& unit);
 
   const std::string kind_;
@@ -75,6 +83,9 @@ class UnitWalker final : private EventSteps {
   std::vector<StepId> executions_;  ///< The steps that began its executions, in ascending order.
   std::vector<PathSegment> plain_;
   std::vector<TimerUse> timer_uses_;
+  std::vector<std::uint32_t> own_services_;  ///< The timers that have simulated its executions.
+  /// The last arrival on its path for each sender and kind of message. It is empty until it is needed.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, Time> last_arrivals_;
 };
 
 }  // namespace conclave
