@@ -178,6 +178,54 @@ class Shares(MessageSizes):
         small = self.deliveries({**Network("star", 3, random.Random(1)).scenario(loads), "faults": [limit]})[0]
         self.assertAlmostEqual(small.size * 8000 / 3, small.took_ns, delta=1)
 
+    def test_duplicates_take_the_time_of_the_receiving_link_at_every_size(self) -> None:
+        for size, (gap_ns, apart) in itertools.product((PACKET_BYTES, PACKET_BYTES + 1, 100_000), ((1000, False), (10**9, True))):
+            with self.subTest(size=size, gap_ns=gap_ns):
+                loads = {1: ({"to": "a0"}, {"requests": 1, "payload": f"{size - HEADER_BYTES}B"})}
+                scenario = {**Network("star", 2, random.Random(1)).scenario(loads),
+                            "faults": [{"link": "duplicate", "copies": 3, "gap": f"{gap_ns}ns"}]}
+                self.assertEqual([80 * size + copy * (gap_ns if apart else 80 * size) for copy in range(4)],
+                                 [copy.took_ns for copy in self.deliveries(scenario)])
+
+
+class Priorities(MessageSizes):
+    def beside_a_limited_agent(self, traffic: Json, workload: Json) -> list[Copy]:
+        """Agent 0 has a quarter of the rate of its host, and its second message has a priority. Agent 1 has the same host."""
+        self.write("sizes.csv", "time,bytes\n0s,1\n1ms,1000000\n")
+        loads = {0: ({"to": "a2"}, {"replay": {"file": "sizes.csv", "payload": "bytes"}}), 1: ({"to": "a4", **traffic}, workload)}
+        copies = self.deliveries({**Network("hosts", 5, random.Random(1)).scenario(loads),
+                                  "messages": [{"when": {"fields": {"number": 2}}, "priority": 1}],
+                                  "faults": [{"link": "bandwidth", "agents": "a0", "limit": "25Mbps"}]})
+        [_, urgent] = [copy for copy in copies if copy.sender == 0]
+        self.assertAlmostEqual(320 * urgent.size, urgent.took_ns, delta=2 * 80 * PACKET_BYTES)
+        return [copy for copy in copies if copy.sender == 1]
+
+    def test_a_limited_agent_leaves_the_rest_of_its_host_to_lower_priorities(self) -> None:
+        [packet] = self.beside_a_limited_agent({}, {"requests": 1, "payload": "100B", "start": "10ms"})
+        self.assertEqual(80 * packet.size, packet.took_ns)
+        [body] = self.beside_a_limited_agent({}, {"requests": 1, "payload": "500kB", "start": "10ms"})
+        self.assertAlmostEqual(80 * body.size * 4 / 3, body.took_ns, delta=80 * PACKET_BYTES)
+
+    def test_packets_of_a_lower_priority_do_not_delay_a_limited_agent(self) -> None:
+        flood = self.beside_a_limited_agent({"burst": 4000}, {"requests": 1, "payload": "1400B", "start": "10ms"})
+        self.assertAlmostEqual(80 * 1000 * flood[0].size * 4 / 3, flood[999].took_ns, delta=2 * 80 * PACKET_BYTES)
+
+    def test_a_pair_with_several_priorities_has_one_share_of_the_receiving_link(self) -> None:
+        """The messages of agent 1 have the priorities 0, 1 and 2. They begin together, or each interrupts the one before."""
+        rules = [{"when": {"fields": {"number": priority + 1}}, "priority": priority} for priority in (1, 2)]
+        for apart_us, neighbours in itertools.product((0, 4000), ([], [{**BYSTANDER, "access_link": {"download": "10Mbps"}}])):
+            with self.subTest(apart_us=apart_us, neighbours=neighbours):
+                self.write("sizes.csv", "time,bytes\n" + "".join(f"{turn * apart_us}us,100000\n" for turn in range(3)))
+                loads = {1: ({"to": "a0"}, {"replay": {"file": "sizes.csv", "payload": "bytes"}}),
+                         2: ({"to": "a0"}, {"requests": 1, "payload": "200kB", "start": "0s"})}
+                scenario = {**Network("star", 3, random.Random(1)).scenario(loads), "messages": rules}
+                scenario["agents"][0]["access_link"] = {"download": "10Mbps"}
+                copies = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+
+                self.assertEqual([2, 1, 0], [copy.number for copy in copies if copy.sender == 1])
+                [other] = [copy for copy in copies if copy.sender == 2]
+                self.assertAlmostEqual(2 * 800 * other.size, other.took_ns, delta=4 * 800 * PACKET_BYTES)
+
 
 class Cuts(MessageSizes):
     def uploads(self, start: str) -> Json:
@@ -224,6 +272,19 @@ class Cuts(MessageSizes):
                 self.assertEqual((2, 1), (second.sender, second.number))
                 self.assertAlmostEqual(300e6 + 2 * 800 * second.size, second.took_ns, delta=5e6)
                 self.assertAlmostEqual(800 * (second.size + other.size), other.took_ns, delta=5e6)
+
+    def test_a_body_leaves_the_link_of_its_sender_after_an_outage(self) -> None:
+        """The first message would need 160 ms. The second waits behind it, and the third comes after the outage."""
+        self.write("sizes.csv", "time,bytes\n0s,2000000\n0s,100000\n50ms,100\n")
+        loads = {2: ({"to": "a0"}, {"replay": {"file": "sizes.csv", "payload": "bytes"}})}
+        scenario = {**Network("star", 3, random.Random(1)).scenario(loads),
+                    "outages": [{"link": "host-2.link", "at": "20ms", "until": "30ms"}]}
+
+        for neighbours in [], [BYSTANDER], [{**BYSTANDER, "hosts": ["host-2"]}]:
+            with self.subTest(neighbours=neighbours):
+                second, third = self.deliveries({**scenario, "agents": scenario["agents"] + neighbours})
+                self.assertAlmostEqual(30e6 + 80 * second.size, second.took_ns, delta=2 * 80 * PACKET_BYTES)
+                self.assertEqual(80 * third.size, third.took_ns)
 
     def test_a_body_from_beyond_the_range_takes_no_share(self) -> None:
         for neighbours in [], [BYSTANDER]:
