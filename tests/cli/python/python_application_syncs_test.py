@@ -143,6 +143,29 @@ class PowerFailures(ApplicationTest):
             """, count=len(cases), more=f"faults: {json.dumps([stop(keeps=0)])}")
         self.assertEqual([[f"{rows} ok"] for rows in cases.values()], [lines for _, lines in sorted(self.output().items())])
 
+    def test_the_flags_of_one_write_can_sync_it(self):
+        self.assertEqual([str({"a": "12"})], self.files_after("""
+            file = os.open("a", os.O_WRONLY | os.O_CREAT)
+            os.pwritev(file, [b"1"], 0, os.RWF_DSYNC)
+            os.pwritev(file, [b"2"], 0, os.RWF_SYNC | os.RWF_APPEND)
+            os.pwritev(file, [b"3"], 2)
+            """, stop(keeps=0)))
+
+    def test_an_attached_database_has_its_own_syncs(self):
+        cases = {("main", "synchronous = OFF"): 0, (":memory:", "synchronous = OFF"): 0, ("main", "synchronous = FULL"): 1,
+                 ("main", "journal_mode = WAL; PRAGMA shop.synchronous = NORMAL"): 0}
+        self.application(f"""
+            import socket, sqlite3, time
+            main, pragma = {list(cases)}[int(socket.gethostname()[-1])]
+            db = sqlite3.connect(main, isolation_level=None)
+            db.execute("ATTACH 'shop' AS shop")
+            if not time.monotonic():
+                db.executescript(f"CREATE TABLE shop.t (n); PRAGMA shop.{{pragma}}; INSERT INTO t VALUES (1); CREATE TABLE u (n)")
+                time.sleep(5)
+            print(*db.execute("SELECT count(*) FROM t").fetchone())
+            """, count=len(cases), more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertEqual([[str(rows)] for rows in cases.values()], [lines for _, lines in sorted(self.output().items())])
+
     def test_the_commits_of_sqlite_are_kept(self):
         self.application("""
             import sqlite3, time

@@ -8,6 +8,7 @@ Every method requires _open_files.copying().
 
 import contextlib
 import os
+import posix
 import struct
 from typing import NamedTuple
 
@@ -15,6 +16,7 @@ from ._whole_files import read_file, replace_file
 
 LOG_SUFFIXES = ("-wal", "-shm", "-journal")
 _KEPT_SUFFIXES = ("", "-wal", "-journal")  # SQLite rebuilds the `-shm` file
+_COUNTING_HEADERS = {"": 100, "-wal": 32, "-shm": 48}  # These are their sizes in bytes.
 _INDEX_HEADER = struct.Struct("=16xI76xI")  # mxFrame and nBackfill
 
 
@@ -27,6 +29,16 @@ def _log_of(database: str) -> _Log | None:
     with contextlib.suppress(FileNotFoundError, struct.error):
         return _Log(*_INDEX_HEADER.unpack(read_file(f"{database}-shm", 0, _INDEX_HEADER.size)))
     return None
+
+
+def stamp_of(database: str) -> list[object]:
+    """Each commit changes it. The times of files are too coarse for that, so it also has the counters in their headers."""
+    stamp: list[object] = []
+    for suffix, header_bytes in _COUNTING_HEADERS.items():
+        with contextlib.suppress(FileNotFoundError):
+            status = posix.stat(database + suffix)
+            stamp += [read_file(database + suffix, 0, header_bytes), status.st_size, suffix != "-shm" and status.st_mtime_ns]
+    return stamp
 
 
 class DatabaseSnapshot:

@@ -152,7 +152,7 @@ class UnsyncedWrites:
             self._put(path, file)
 
     def note_synced_writes(self, path: str) -> None:
-        """Python code opens the file with O_SYNC or O_DSYNC, so this object gets a sync for each write."""
+        """Python code uses a flag such as O_DSYNC or RWF_DSYNC for the file, so this object gets a sync for each such write."""
         self._opened_for_synced_writes.add(os.path.normpath(path))
 
     def begin_sync(self, path: str | None) -> Sync:
@@ -316,6 +316,6 @@ class UnsyncedWrites:
         if self._sees_syncs and self._opened_for_synced_writes.issuperset(map(os.path.normpath, opened)):
             return
 
-        reason = "it uses O_SYNC or O_DSYNC" if self._sees_syncs else "this system offers no notifications of seccomp"
+        reason = "it uses a flag such as O_DSYNC" if self._sees_syncs else "this system offers no notifications of seccomp"
         raise UnseenSyncs(f"compiled code has written `{os.path.basename(path)}`, and its syncs cannot be seen, because {reason}: "
                           "use `process_kill` instead of a power failure, or search `--without disk_faults`")

@@ -14,16 +14,23 @@ from .._interpreter import _open_files
 from .._interpreter._path_changes import absolute, holds_no_data
 
 _STANDARD_ERROR = 2
+_SYNCING_CALL, _APPENDING_CALL = 0x2 | 0x4, 0x10  # Not every Python has RWF_DSYNC, RWF_SYNC and RWF_APPEND.
 
 
 class _Target(NamedTuple):
     file: Any  # a descriptor or a FileIO
     data: bytes | None  # None for a copy from another file
     offset: int | None = None  # None is the position of the file
+    flags: int = 0  # They apply to this call as if the file had been opened with them.
 
 
 def _joined(*buffers: Any) -> bytes:
     return b"".join(buffers)
+
+
+def _target_of_vector(file: Any, buffers: Any, offset: int, flags: int = 0) -> _Target:
+    opening_flags = (os.O_DSYNC if flags & _SYNCING_CALL else 0) | (os.O_APPEND if flags & _APPENDING_CALL else 0)
+    return _Target(file, _joined(*buffers), None if offset == -1 else offset, opening_flags)
 
 
 def _target_of_copy(src: int, dst: int, count: int, offset_src: Any = None, offset_dst: Any = None, flags: int = 0) -> _Target:
@@ -35,7 +42,7 @@ _WRITES: dict[str, Callable[..., _Target]] = {
     "write": lambda file, data: _Target(file, _joined(data)),
     "pwrite": lambda file, data, offset: _Target(file, _joined(data), offset),
     "writev": lambda file, buffers: _Target(file, _joined(*buffers)),
-    "pwritev": lambda file, buffers, offset, flags=0: _Target(file, _joined(*buffers), None if offset == -1 else offset),
+    "pwritev": _target_of_vector,
     "sendfile": lambda out_fd, in_fd, offset, count: _Target(out_fd, None),
     "copy_file_range": _target_of_copy,
     "splice": _target_of_copy,
@@ -78,7 +85,7 @@ def _change(access: Any, operation: str, path: str, target: _Target, perform: Ca
     if access.changes:
         access.changes.prepare(operation, path)
 
-    flags = fcntl.fcntl(target.file, fcntl.F_GETFL)
+    flags = fcntl.fcntl(target.file, fcntl.F_GETFL) | target.flags
     unsynced = access.syncs.unsynced if flags & (os.O_WRONLY | os.O_RDWR) else None
     finish = _note_coming_change(unsynced, operation, path, target, appends=bool(flags & os.O_APPEND)) if unsynced else None
 
@@ -98,6 +105,8 @@ def _note_coming_change(unsynced: Any, operation: str, path: str, target: _Targe
     """For a write, it returns the function that takes the number of bytes written."""
     offset = posix.lseek(target.file, 0, os.SEEK_CUR) if target.offset is None else target.offset
     with _open_files.copying():
+        if target.flags & os.O_DSYNC:
+            unsynced.note_synced_writes(path)
         if operation == "truncate":
             return unsynced.before_truncation(path, offset)
         return unsynced.begin_write(path, None if appends else offset, target.data)

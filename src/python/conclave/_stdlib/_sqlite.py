@@ -47,7 +47,7 @@ def _when_unlocked(connection: Any, sql: str, call: Callable[..., Any], *argumen
         raise sqlite3.OperationalError("the agent has crashed")
     _check_thread(connection)
 
-    if (commits := connection._conclave_commits) and isinstance(sql, str):
+    if (commits := connection._conclave_commits) and isinstance(sql, str) and commits.concern(sql):
         is_script = call.__name__ == "executescript"
         call, arguments = commits.execute, (connection, sql, functools.partial(call, *arguments), is_script)
     call, arguments = after_other_processes, (connection, _connections, call, *arguments)
@@ -130,7 +130,7 @@ class _Cursor(_Base):  # type: ignore[misc]
         return _when_unlocked(self.connection, sql, super().execute, sql, parameters)
 
     def executemany(self, sql: str, rows: Any, /) -> Any:
-        if self.connection._conclave_commits:
+        if (commits := self.connection._conclave_commits) and isinstance(sql, str) and commits.concern(sql):
             rows = _committing(self.connection, sql, rows)
         return _when_unlocked(self.connection, sql, super().executemany, sql, _Rows(rows))
 

@@ -63,6 +63,7 @@ constexpr auto kPathArguments = std::to_array<PathArgument>({
 
 constexpr std::array kWritingFlags{O_WRONLY, O_RDWR, O_CREAT, O_TRUNC};
 constexpr int kAddressOfSendto = 4;
+constexpr int kFlagsOfPwritev2 = 5;
 
 /// The C library asks these services for the name and the home of a user.
 constexpr std::array<std::string_view, 4> kUserServices{"/run/nscd/", "/run/nslcd/", "/run/systemd/userdb/",
@@ -133,6 +134,8 @@ void add_leaving_calls(CallFilter& filter) {
 
   for (const char* call : {"connect", "bind", "listen", "sendmsg", "sendmmsg", "execve"}) filter.add(call);
   for (const char* call : {"fsync", "fdatasync", "msync", "sync", "syncfs"}) filter.add(call);
+  for (const scmp_datum_t flag : {RWF_DSYNC, RWF_SYNC})
+    filter.add("pwritev2", scmp_arg_cmp{kFlagsOfPwritev2, SCMP_CMP_MASKED_EQ, flag, flag});
   filter.add("sendto", scmp_arg_cmp{kAddressOfSendto, SCMP_CMP_NE, 0, 0});
 }
 
@@ -203,6 +206,9 @@ std::vector<std::filesystem::path> HeldCall::synced_files() const {
 }
 
 std::filesystem::path HeldCall::file_opened_for_synced_writes() const {
+  // The filter holds this call only if one of its flags syncs the write.
+  if (is("pwritev2")) return file_of_descriptor(static_cast<int>(argument(0)));
+
   std::uint64_t flags = 0;
   if (is("open")) flags = argument(1);
   if (is("openat")) flags = argument(2);

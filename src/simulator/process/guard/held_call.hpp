@@ -40,7 +40,7 @@ class HeldCall {
 
   /// The files that the call syncs. A folder stands for the whole file system.
   std::vector<std::filesystem::path> synced_files() const;
-  /// The file that the call opens with O_SYNC or O_DSYNC, or an empty path.
+  /// The file that the call opens or writes with a flag such as O_DSYNC or RWF_DSYNC, or an empty path.
   std::filesystem::path file_opened_for_synced_writes() const;
   /// The entry that the call removes, or replaces by another file, or an empty path.
   std::filesystem::path removed_entry() const;
