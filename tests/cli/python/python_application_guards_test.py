@@ -52,6 +52,18 @@ class GuardTest(ApplicationTest):
         self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
         self.application(f"import {name}", count=2)
 
+    def install_for_protocol(self, name, code, imports_late=False, more=""):
+        """Makes an installed package, and a protocol that imports it at the top of its file or in a handler."""
+        self.install(name, code)
+        self.write("mine.py", textwrap.dedent(f"""
+            import conclave{"" if imports_late else ", " + name}
+            @conclave.protocol("mine")
+            class Mine(conclave.Agent):
+                def on_start(self):
+                    import {name}
+            """))
+        self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n" + more)
+
     def run_program(self, code, program, *flags, argument="", options=""):
         """Returns the detail of `no_exceptions`."""
         self.write("project/shop/main.py", PRELUDE + textwrap.dedent(program))
@@ -83,6 +95,19 @@ class OnEverySystem:
         self.assertEqual(("mine", ORDERS), (till.read_text(), self.orders.read_text()))
         self.assertEqual(["new"] * 2, [(self.folder / f"out/outputs/node-{rank}/home/till.txt").read_text() for rank in (0, 1)])
 
+    def test_the_package_of_a_protocol_changes_real_files_only_if_the_scenario_allows_it(self):
+        till = self.write("till.txt", "mine")
+        code = f"import os; open('till.txt', 'w').close(); os.remove('{self.orders}')"
+        for imports_late in (False, True):
+            self.install_for_protocol("till", code, imports_late)
+            self.command(OK, "validate", "run.yaml")
+            self.assertRegex(self.command(OK, "run", "run.yaml").stdout, r"(?s)import of `till`.*`python_outside_access:")
+            self.assertEqual(("mine", ORDERS), (till.read_text(), self.orders.read_text()))
+
+        self.install_for_protocol("till", code, more="python_outside_access: true")
+        self.command(OK, "validate", "run.yaml")
+        self.assertEqual(("", False), (till.read_text(), self.orders.exists()))
+
     def test_python_reads_any_file_of_the_project(self):
         self.write("project/data/deep/large", "x" * (2 << 20))
         self.run_program(OK, """
@@ -112,6 +137,13 @@ class WithCompiledPackages(OnEverySystem):
         self.command(CHECK_FAILED, "run", "run.yaml")
         self.assertEqual(ORDERS, self.orders.read_text())
 
+    def test_the_package_of_a_protocol_changes_no_real_file_through_compiled_code(self):
+        code = "import contextlib\nwith contextlib.suppress(OSError):" + EMPTY_ORDERS.format(path=repr(str(self.orders)))
+        for imports_late in (False, True):
+            self.install_for_protocol("till", code, imports_late)
+            self.command(OK, "run", "run.yaml")
+            self.assertEqual(ORDERS, self.orders.read_text())
+
     def test_zeromq_is_refused_at_its_first_socket_even_if_the_error_is_caught(self):
         sink = self.own_socket()
         detail = self.run_program(CHECK_FAILED, """
@@ -133,6 +165,11 @@ class WithoutKernelGuards(OnEverySystem, GuardTest):
             self.application(first_line + textwrap.dedent(EMPTY_ORDERS.format(path=repr(str(self.orders)))))
             self.assertRegex(self.command(USAGE, "run", "run.yaml").stderr, r"(?s)`lxml`.*`outside_changes:\s+report`")
             self.assertEqual(ORDERS, self.orders.read_text())
+
+    def test_the_compiled_package_of_a_protocol_is_refused_too(self):
+        self.install_for_protocol("till", EMPTY_ORDERS.format(path=repr(str(self.orders))))
+        self.assertRegex(self.command(USAGE, "validate", "run.yaml").stderr, r"(?s)`lxml`.*`python_outside_access:\s+true`")
+        self.assertEqual(ORDERS, self.orders.read_text())
 
     def test_an_option_allows_it(self):
         self.run_program(OK, EMPTY_ORDERS.format(path="str(here / '../orders.xml')"), "--copy-data",

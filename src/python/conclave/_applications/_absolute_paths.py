@@ -59,7 +59,7 @@ def _replace(module: Any, name: str, original: Callable[..., Any], redirection: 
 
     @functools.wraps(original)
     def chosen(*arguments: Any, **options: Any) -> Any:
-        access = _open_files.application
+        access = _open_files.file_guard
         if access is None or _open_files.is_copying or not access.protects or (only_reads and not access.mirror.has_diverted):
             return original(*arguments, **options)
         return redirection(original, *arguments, **options)
@@ -88,7 +88,7 @@ def _call(paths: list[_Path], original: Callable[..., Any], /, *given: Any, **op
     for path in paths:
         is_positional = path.position < len(arguments)
         name = arguments[path.position] if is_positional else options.get(path.keyword)
-        if not (copy := _open_files.application.copy_of(name, options.get(path.folder), path.changes)):
+        if not (copy := _open_files.file_guard.copy_of(name, options.get(path.folder), path.changes)):
             continue
 
         argument = os.fsencode(copy) if isinstance(name, bytes) else copy
@@ -122,7 +122,7 @@ def _open_file(original: Callable[..., Any], /, file: Any, mode: Any = "r", *arg
     writes = isinstance(mode, str) and bool(mode.strip("rbt")) and not (options.get("opener") and os.path.isdir(file))
     opened = _call([_Path(writes)], original, file, mode, *arguments, **options)
 
-    if _open_files.application.mirror.has_diverted and not isinstance(file, int):
+    if _open_files.file_guard.mirror.has_diverted and not isinstance(file, int):
         buffer = getattr(opened, "buffer", opened)
         getattr(buffer, "raw", buffer).name = os.fspath(file)
     return opened

@@ -23,6 +23,7 @@ from ._root_folder import RootFolder
 Finding = tuple[bool, bytes, bytes]  # whether the call was refused, its action and its path
 
 _granted: RootFolder | None = None  # only with Landlock
+_refuses_changes = False
 
 
 class Guard(enum.Enum):
@@ -51,11 +52,19 @@ def confine_thread() -> bool:
     return guard() == Guard.SUPERVISOR or bool(_granted and native.confine_thread(os.fsencode(_granted.path)))
 
 
-def admit_package(package: str) -> None:
-    """Call it before an application runs the compiled code of the package. Raises SetupError."""
+def refuse_changes(refuses: bool) -> bool:
+    """Tells the supervisor whether to refuse the changes of real files, and returns the previous value."""
+    global _refuses_changes
+    previous, _refuses_changes = _refuses_changes, refuses
+    native.set_guard_refuses_changes(refuses)
+    return previous
+
+
+def admit_package(package: str, allowing_option: str = "outside_changes: report") -> None:
+    """Call it before the compiled code of the package runs. Raises SetupError."""
     if not confine_thread():
         raise SetupError(f"the compiled code of `{package}` could change real files, because this system offers neither the "
-                         "notifications of seccomp nor Landlock: allow that with `outside_changes: report`")
+                         f"notifications of seccomp nor Landlock: allow that with `{allowing_option}`")
 
 
 def report_findings(agent: int | None, time_ns: int, earlier: Iterable[Finding] = ()) -> None:

@@ -8,6 +8,7 @@ Compiled code raises no audit events, so it has a guard of its own (_compiled_co
 """
 
 import errno
+import functools
 import os
 from typing import Any, Callable
 
@@ -67,6 +68,8 @@ class FileAccess:
         self.mirror, self.protects, self.changes, self.syncs = mirror, protects, changes, syncs
         self.refuses = protects or _confinement.is_confined()
         self.before_foreign_code: Callable[[], object] = lambda: None  # called when `ctypes` opens a library
+        # It takes the path and the action of a change outside the mirror, and raises PermissionError to refuse it.
+        self.report: Callable[[str, str], None] = functools.partial(report_change, refuses=self.refuses)
 
     def copy_of(self, path: Any, folder: int | None, changes: bool) -> str:
         """The path in the mirror that stands for an argument of a function of `os`. It is empty unless that names a real entry."""
@@ -178,7 +181,7 @@ class FileAccess:
             if change.follows:
                 self.mirror.copy_file(path)
         elif not holds_no_data(path) and change.existing in (None, os.path.lexists(path)):
-            report_change(path, change.words.format(path), self.refuses)
+            self.report(path, change.words.format(path))
         return path
 
 

@@ -36,7 +36,7 @@ def _wrap(module: Any, name: str, wrapper: Callable[..., Any], *arguments: objec
 
     @functools.wraps(original)
     def chosen(*given: Any, **options: Any) -> Any:
-        if _open_files.application is None or _open_files.is_copying:
+        if _open_files.file_guard is None or _open_files.is_copying:
             return original(*given, **options)
         return wrapper(original, *arguments, *given, **options)
 
@@ -56,7 +56,7 @@ def _real_file(path: Any, folder: int | None, follows: bool) -> str:
     if isinstance(path, int) or not is_private(name := absolute(path, folder)):
         return ""
     with _open_files.copying():
-        return real_entry_of(_open_files.application.mirror.resolve(name, follows))
+        return real_entry_of(_open_files.file_guard.mirror.resolve(name, follows))
 
 
 def _stat(original: Callable[..., Any], follows: bool, path: Any, **options: Any) -> Any:
@@ -80,14 +80,14 @@ def _open(original: Callable[..., Any], path: Any, *arguments: Any, **options: A
 
 
 def _create(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:
-    _open_files.application.audit("os.mkdir", (path, 0, options.get("dir_fd")))
+    _open_files.file_guard.audit("os.mkdir", (path, 0, options.get("dir_fd")))
     return original(path, *arguments, **options)
 
 
 def _own_file(original: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
     """Programs also find their folder through a frame or a function."""
     file = original(*arguments, **options)
-    return _open_files.application.mirror.modules.get(file, file)
+    return _open_files.file_guard.mirror.modules.get(file, file)
 
 
 def _scandir(original: Callable[..., Any], path: Any = os.curdir) -> Any:

@@ -32,7 +32,7 @@ class PackageCopies:
         named = (names | _dependents.imported_by(programs)) & finder.shared_packages
 
         taken = {package for package in named if self._owners.setdefault(package, process) is not process}
-        needed = taken | programs | (named & _shared_variables.changed_packages) | finder.packages_with_effects
+        needed = taken | programs | (named & _shared_variables.changed_packages) | set(finder.effects)
         return {member for package in needed if can_be_copied(package) for member in _dependents.with_dependents(package)}
 
 

@@ -104,7 +104,8 @@ class Process:
             (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
                    "stdout": _output.stream, "stderr": _output.stream}),
             (builtins, {"__import__": _dependents.recording_import}),
-            (_open_files, {"application": self._access}), (_logged_errors, {"current": self.logged_errors}),
+            (_open_files, {"application": self._access, "file_guard": self._access}),
+            (_logged_errors, {"current": self.logged_errors}),
             (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now}),
             (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}), (posix, {"environ": encoded}),
             (tempfile, {"tempdir": temporary, "_name_sequence": None}),
@@ -133,7 +134,7 @@ class Process:
         self._file_times.enter()
 
         native.enter_environment(self._compiled_environment)
-        native.set_guard_refuses_changes(self._access.refuses)
+        _compiled_code.refuse_changes(self._access.refuses)
         native.set_guarded_step(True)
 
     def leave(self) -> None:

@@ -21,12 +21,12 @@ from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
-from . import _absolute_paths, _compiled_code, _environment, _file_access, _logged_errors, _mirror_calls, _syncs, _test_runners
+from . import _compiled_code, _environment, _file_access, _logged_errors, _syncs, _test_runners
 from ._agent_folder import AgentFolder
 from ._compiled_code import Guard, guard
 from ._compiled_reads import note_reads_through
 from ._final_state import FinalProcess
-from ._import_sandbox import ImportProblems
+from ._import_sandbox import ImportProblems, install_file_guard
 from ._package_copies import PackageCopies, can_be_copied
 from ._placeholders import expand
 from ._preloading import preload
@@ -37,10 +37,8 @@ from ._sources import Loader, Sources
 _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
 _import_problems: dict[tuple[object, ...], list[ImportProblems]] = {}  # by these options and `outside_changes`
 
-_open_files.application_events = _file_access.EVENTS
 _shared_variables.can_be_copied = can_be_copied
-_mirror_calls.install()
-_absolute_paths.install()
+install_file_guard()
 _syncs.install()
 _logged_errors.install()
 after_import("unittest", _test_runners.patch_unittest)

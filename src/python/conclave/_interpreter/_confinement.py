@@ -41,7 +41,7 @@ def refusal(action: str) -> str:
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
-    if _open_files.application or _open_files.is_copying:  # the FileAccess of an application refuses its changes
+    if _open_files.file_guard or _open_files.is_copying:  # The FileAccess refuses the changes itself.
         return
 
     if event in CHANGES:

@@ -60,11 +60,11 @@ def _in_simulation() -> bool:
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
-    if event in _open_files.application_events:
+    if event in _open_files.guarded_events:
         if _open_files.is_copying:
             return
-        if _open_files.application and not _cleanup.is_crashing():
-            _open_files.application.audit(event, arguments)
+        if _open_files.file_guard and not _cleanup.is_crashing():
+            _open_files.file_guard.audit(event, arguments)
 
     if event == "open":
         _open_files.note_open(*arguments)

@@ -1,5 +1,7 @@
 """Import hooks: the simulator reads the user's modules itself, and some standard modules are patched after their import."""
 
+import collections
+import functools
 import os
 import sys
 import types
@@ -56,7 +58,7 @@ def importing_package() -> str:
     return (ImportScope.current and ImportScope.current.installed_module or "").partition(".")[0]
 
 
-def _is_third_party(package: str) -> bool:
+def is_third_party(package: str) -> bool:
     return package not in sys.stdlib_module_names and package not in ("", PACKAGE) and not package.startswith("_sysconfigdata")
 
 
@@ -70,8 +72,13 @@ class _InstalledLoader:
         return getattr(self.original, name)
 
     def create_module(self, spec: ModuleSpec) -> Any:
+        if not isinstance(self.original, ExtensionFileLoader):
+            return self.original.create_module(spec)
+        return finder.run_import(spec.name, functools.partial(self._load_compiled, spec))
+
+    def _load_compiled(self, spec: ModuleSpec) -> Any:
         package = spec.name.partition(".")[0]
-        if isinstance(self.original, ExtensionFileLoader) and package not in sys.stdlib_module_names:
+        if package not in sys.stdlib_module_names:
             if package != "greenlet":
                 finder.admit_compiled(package)
             finder.compiled_packages.add(package)
@@ -88,7 +95,7 @@ class _InstalledLoader:
 
         was_importing = native.set_guarded_import(True)
         try:
-            native.detached(lambda: self._execute(module))
+            finder.run_import(module.__spec__.name, lambda: native.detached(lambda: self._execute(module)))
         finally:
             native.set_guarded_import(was_importing)
             threads = [] if importing_package() else finder.take_wanted_threads()
@@ -120,30 +127,32 @@ class Finder:
         # These describe the installed packages outside the standard library, as far as they have been imported for all agents.
         self.shared_packages: set[str] = set()
         self.compiled_packages: set[str] = set()
-        self.packages_with_effects: set[str] = set()  # their import has changed a file or left a thread
+        self.effects: collections.Counter[str] = collections.Counter()  # the changed files and the threads of their imports
         self.shared_modules: list[str] = []  # those in Python, in the order of their imports
 
         self.waiting_threads: list[WaitingThread] = []
         self.start_threads: Callable[[list[WaitingThread]], None] = refuse_threads  # called like after_imports()
         self.admit_compiled: Callable[[str], None] = lambda package: None  # called before a compiled module is loaded
+        # It takes the name of an installed module and a function that runs its code, and returns the result of that function.
+        self.run_import: Callable[[str, Callable[[], Any]], Any] = lambda name, work: work()
 
     def note_shared_module(self, name: str, is_compiled: bool) -> None:
-        if _is_third_party(package := name.partition(".")[0]):
+        if is_third_party(package := name.partition(".")[0]):
             self.shared_packages.add(package)
             if not is_compiled:
                 self.shared_modules.append(name)
 
     def note_effect(self) -> None:
         """The running code changes a file."""
-        if _is_third_party(package := importing_package()):
-            self.packages_with_effects.add(package)
+        if is_third_party(package := importing_package()):
+            self.effects[package] += 1
 
     def take_wanted_threads(self) -> list[WaitingThread]:
         """A Timer that has been cancelled is not wanted any more."""
         threads, self.waiting_threads = self.waiting_threads, []
         timer: Any = getattr(sys.modules.get("threading"), "Timer", ())
         wanted = [each for each in threads if not (isinstance(each.thread, timer) and each.thread.finished.is_set())]
-        self.packages_with_effects.update(filter(_is_third_party, (each.package for each in wanted)))
+        self.effects.update(filter(is_third_party, (each.package for each in wanted)))
         return wanted
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None) -> ModuleSpec | None:

@@ -21,15 +21,15 @@ _BEFORE_PARAMETER = re.compile(r"\bas(?=\s*[?:@$]\w*[\s;]*\Z)", re.IGNORECASE)
 
 def own_database(given: Any) -> Any:
     """The argument of connect() that an application must use. All connections of the interpreter would share a named memory."""
-    access = _open_files.application
+    access = _open_files.file_guard
     if not (access and isinstance(given, (str, bytes, os.PathLike))):
         return given
 
     text, (file, writes) = os.fsdecode(given), _open_files.database_file(given)
     is_uri, (name, mark, query) = text.startswith("file:"), text.removeprefix("file:").partition("?")
     if is_uri and "vfs=memdb" in query:
-        return f"file:{name}-{os.getpid()}?{query}"
-    if is_uri and not file:
+        return f"file:{name}-{os.getpid()}?{query}" if _open_files.application else given
+    if is_uri and not file and _open_files.application:
         return f"file:{name}-{os.getpid()}?{query}&mode=memory" if name and "cache=shared" in query else given
 
     copy = access.copy_of(file, None, writes)
