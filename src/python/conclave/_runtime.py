@@ -17,7 +17,7 @@ from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
 from ._interpreter import (_bypassing, _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables,
                            _waits, _warnings)
-from ._interpreter import _machine, _outside, _read_hooks
+from ._interpreter import _cached_results, _machine, _outside, _read_hooks
 from ._interpreter._cleanup import begin as begin_cleanup
 from ._interpreter._confinement import confine_to
 from ._interpreter._library import Library, active_counters
@@ -50,6 +50,7 @@ def start() -> None:
     _bypassing.install()
     _read_hooks.install()
     _machine.install()
+    _cached_results.install()
     _imports.after_import("logging", _cleanup.patch_logging)
     _imports.finder.run_import = _outside.run_import
     _imports.finder.after_imports = _shared_variables.watch_imported_packages

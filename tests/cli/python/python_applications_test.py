@@ -93,6 +93,60 @@ class Memory(ApplicationTest):
                 self.assertEqual({"node[0]": ["[1]"], "node[1]": ["[1]"]}, self.output())
                 self.assertEqual({}, self.advice)
 
+    def test_each_process_has_its_own_dependencies_of_a_package(self):
+        self.install("store", "items = []")
+        for code in ("import store\ndef items(): return store.items", "def items(): import store; return store.items",
+                     "import importlib\ndef items(): return importlib.import_module('store').items"):
+            with self.subTest(code):
+                self.install("service", code)
+                self.application("import service, time; service.items().append(1); print(service.items()); time.sleep(2)", count=2,
+                                 more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 1s, lasts: 1s }]")
+                self.assertEqual({"node[0]": ["[1]", "[1]"], "node[1]": ["[1]"]}, self.output())
+
+    def test_a_search_keeps_the_dependencies_of_processes_apart(self):
+        self.install("store", "items = []")
+        self.install("service", "from store import items")
+        self.application("""
+            import service, socket
+            assert not service.items
+            service.items.append(1)
+            socket.socket(type=socket.SOCK_DGRAM).sendto(b"", ("node-0", 1))
+            """, count=2)
+        self.expect(OK, self.conclave("explore", "run.yaml", "--schedules=6", "--jobs=1", environment=self.environment))
+
+    def test_the_tables_of_the_standard_library_belong_to_one_life(self):
+        self.application("""
+            import builtins, csv, logging, mimetypes, os, sys, time
+            log = logging.getLogger("shop")
+            if sys.argv[1] == "0" and not time.monotonic():
+                builtins.shop = sys.shop = log.shop = 1
+                mimetypes.add_type("text/shop", ".shop")
+                csv.register_dialect("shop")
+                os.umask(0o123)
+            time.sleep(1)
+            print(sum([hasattr(builtins, "shop"), hasattr(sys, "shop"), hasattr(log, "shop"), "shop" in csv.list_dialects(),
+                       mimetypes.guess_type("a.shop")[0] == "text/shop", os.umask(0o22) == 0o123]))
+            time.sleep(2)
+            """, count=2, options="arguments: ['{rank}']",
+                         more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 2s, lasts: 1s }]")
+        self.assertEqual({"node[0]": ["6", "0"], "node[1]": ["0"]}, self.output())
+
+    def test_many_processes_share_collections_but_no_finaliser_of_a_dead_one_acts(self):
+        self.application("""
+            import gc, os, time
+            class Remover:
+                def __del__(self, remove=os.remove, path=os.path.abspath("kept")):
+                    remove(path)
+            if not time.monotonic():
+                open("kept", "w").close()
+                remover = Remover()
+                remover.itself = remover
+                time.sleep(5)
+            gc.collect()
+            print(*os.listdir())
+            """, count=20, more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
+        self.assertEqual([["kept"]] * 20, list(self.output().values()))
+
     def test_a_package_that_an_argument_names_has_its_own_imports(self):
         self.install("metrics", "names = []")
         self.install("shop", "import metrics; metrics.names.append('requests'); print(metrics.names)")

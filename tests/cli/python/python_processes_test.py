@@ -108,6 +108,33 @@ class Notes(ProcessTest):
                 note = self.advice("shared_variable", "--strict", "--set=expect.warnings=[optional shared_variable]")
                 self.assertIn(name, note) if name else self.assertIsNone(note)
 
+    def test_shared_state_is_found_wherever_a_module_keeps_it(self):
+        self.write("site-packages/store.py", "items, _hidden = [], []\ndef put(item): _hidden.append(item)\n")
+        before = """
+            import functools, os, sys
+            sys.path.append(os.path.abspath("site-packages"))
+            import store
+            def by_default(items=[]): return items
+            by_closure = (lambda items: lambda: items)([])
+            def with_attribute(): pass
+            @functools.cache
+            def cached(): return []
+            @functools.cache
+            def only_read(n): return [n]
+            class Slotted: __slots__ = ("value",)
+            slotted, deep, large = Slotted(), [[[[[[[]]]]]]], [0] * 500
+            """
+        changes = ("by_default().append(1); by_closure().append(1); with_attribute.value = 1; cached().append(1); only_read(1)",
+                   "slotted.value = 1; deep[0][0][0][0][0][0].append(1); large[250] = 1; store.items.append(1)")
+        names = ("`mine.by_closure()`, `mine.by_default()`, `mine.cached(...)`, `mine.with_attribute()`, which",
+                 "`mine.deep`, `mine.large`, `mine.slotted`, `store.items`, which")
+        for change, expected in zip(changes, names):
+            self.main(f"{change}\n", before)
+            self.assertIn(expected, self.advice("shared_variable", "--set=expect.warnings=[shared_variable]"))
+
+        self.main("store.put(1)\n", before)
+        self.assertIn("`store._hidden`", self.advice("shared_library"))
+
     def test_a_file_that_an_earlier_run_has_written(self):
         self.write("input.txt", "given")
         self.main("""

@@ -6,30 +6,61 @@ If a process has its own copy of a package, such a dependent would keep the obje
 import builtins
 import collections
 import sys
-from typing import Any
+from typing import Any, Callable, Iterable
 
 from .._native import PACKAGE
 from .._stdlib._seeding import ImportScope
 
 _import = builtins.__import__
 _importers: dict[str, set[str]] = collections.defaultdict(set)
+_imported: dict[str, set[str]] = collections.defaultdict(set)
+
+
+def _ignore(package: str, importer: str) -> None:
+    pass
+
+
+before_use: Callable[[str, str], None] = _ignore  # The running process takes each imported package, and the importing module.
 
 
 def recording_import(name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0) -> Any:
     """Replaces builtins.__import__."""
-    if level == 0 and ImportScope.current and (importer := ImportScope.current.installed_module):
-        _importers[name.partition(".")[0]].add(importer.partition(".")[0])
+    if level == 0:
+        note_import(name, str(globals.get("__name__")) if type(globals) is dict else "")
     return _import(name, globals, locals, fromlist, level)
+
+
+def note_import(name: str, importer: str = "") -> None:
+    package = name.partition(".")[0]
+    if package not in sys.stdlib_module_names and package != PACKAGE:
+        if ImportScope.current and ImportScope.current.installed_module:
+            add_dependent(package, ImportScope.current.installed_module.partition(".")[0])
+        before_use(package, importer)
+
+
+def add_dependent(package: str, dependent: str) -> None:
+    if dependent not in sys.stdlib_module_names and dependent != PACKAGE:
+        _importers[package].add(dependent)
+        _imported[dependent].add(package)
 
 
 def with_dependents(package: str | None) -> set[str]:
     """The package, and those that have so far imported it, directly or not, during their own import."""
-    found = [package] if package else []
-    for each in found:
-        found += _importers[each].difference(found, sys.stdlib_module_names, [PACKAGE])
-    return set(found)
+    return _reachable([package] if package else [], _importers)
+
+
+def with_dependencies(packages: Iterable[str]) -> set[str]:
+    """The packages, and those that they have so far imported, directly or not, during their own import."""
+    return _reachable(packages, _imported)
 
 
 def imported_by(packages: set[str]) -> set[str]:
     """The packages that these have imported directly, during their own import."""
-    return {name for name, importers in _importers.items() if not importers.isdisjoint(packages)} if packages else set()
+    return {name for package in packages for name in _imported[package]}
+
+
+def _reachable(first: Iterable[str], neighbours: dict[str, set[str]]) -> set[str]:
+    found = list(first)
+    for each in found:
+        found += neighbours[each].difference(found)
+    return set(found)

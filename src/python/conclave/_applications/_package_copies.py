@@ -1,8 +1,11 @@
 """Decides which installed packages a process executes for itself, so that no two processes have the same variables.
 
-The interpreter's shared copy of a package goes to the first process that names it. Every other process, and every later life,
-executes the package again, together with the packages that import it. That takes about 10% of the time of the first import. The
-next execution of a search hands out the shared copy again, unless its variables have changed.
+The interpreter's shared copy of a package goes to the first process that uses it, also through another package. Every other
+process, and every later life, executes the package again, together with the packages that import it. That takes about 10% of the
+time of the first import. The next execution of a search hands out the shared copy again, unless its variables have changed.
+
+The copies of all dependencies would make a search about twice as slow. So after the first execution, processes share a package
+that only other packages import, until an execution has changed its variables.
 
 A compiled module cannot be executed twice. So a package stays shared if it, or a package that imports it, has one. The note
 `shared_library` then reports changes of its variables.
@@ -12,6 +15,7 @@ from typing import Iterable
 
 from .._interpreter import _shared_variables
 from .._interpreter._imports import finder
+from .._native import native
 from . import _dependents
 from ._test_runners import RUNNERS
 
@@ -19,20 +23,32 @@ from ._test_runners import RUNNERS
 class PackageCopies:
     """The owners of the shared copies in one execution."""
 
+    _has_executed = False
+    _unwatched: set[str] = set()  # A single run saves the time to watch packages, so any later execution takes them as changed.
+
     def __init__(self) -> None:
+        self._is_first, PackageCopies._has_executed = not PackageCopies._has_executed, True
+        self._is_single_run = native.gives_advice() and native.is_first_process()
+        _shared_variables.changed_packages.update(self._unwatched)
         _shared_variables.find_changed_packages()
         self._owners: dict[str, object] = {}
 
     def own_packages(self, process: object, names: set[str], arguments: Iterable[str]) -> set[str]:
-        """Gives the process the free shared copies of the imported packages that it names, and returns those that it must execute.
+        """Gives the process the free shared copies of the packages that it uses, and returns those that it must execute.
 
-        A package that an argument names, as in `shop:app`, is the user's program. So the process also names its imports.
+        `names` has those that it names or has imported. A package that an argument names, as in `shop:app`, is the user's program.
         """
         programs = {each.partition(":")[0].partition(".")[0] for each in arguments} & finder.shared_packages
-        named = (names | _dependents.imported_by(programs)) & finder.shared_packages
+        used = _dependents.with_dependencies(names & finder.shared_packages | programs) & finder.shared_packages
+        if self._is_single_run:
+            self._unwatched.update(used)
+        else:
+            _shared_variables.watch_packages(filter(can_be_copied, used))
+        if not self._is_first:
+            used &= names | programs | _dependents.imported_by(programs) | _shared_variables.changed_packages
 
-        taken = {package for package in named if self._owners.setdefault(package, process) is not process}
-        needed = taken | programs | (named & _shared_variables.changed_packages) | set(finder.effects)
+        taken = {package for package in used if self._owners.setdefault(package, process) is not process}
+        needed = taken | programs | (used & _shared_variables.changed_packages) | set(finder.effects)
         return {member for package in needed if can_be_copied(package) for member in _dependents.with_dependents(package)}
 
 

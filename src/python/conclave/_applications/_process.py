@@ -1,7 +1,8 @@
 """One life of an application. All agents share one interpreter, so a process puts its own state in place for each of its steps.
 
 That state is its modules, `sys.argv`, `sys.path`, environment, working directory, process id, default socket timeout, event loop
-policy, `atexit` functions, and handlers and levels of `logging`.
+policy, umask, `atexit` functions, handlers and levels of `logging`, and types of `mimetypes`. It also has the entries that it puts
+into `builtins`, `sys`, its loggers and the dialects of `csv` (_own_entries.py).
 
 When the main thread ends, the process waits for its other threads unless they are daemons, calls its `atexit` functions and closes
 its sockets. os._exit() only closes the sockets.
@@ -12,8 +13,11 @@ import atexit
 import builtins
 import contextlib
 import copy
+import csv  # noqa: F401
+import importlib
 import io
 import logging
+import mimetypes
 import os
 import posix
 import signal
@@ -26,9 +30,9 @@ import weakref
 from importlib.machinery import ModuleSpec, SourceFileLoader
 from typing import Any, Callable, NoReturn
 
-from .._interpreter import _cleanup, _descriptors, _open_files
+from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
 from .._interpreter._cleanup import Cleanup
-from .._interpreter._imports import WaitingThread, finder, is_installed, refuse_threads
+from .._interpreter._imports import WaitingThread, finder, importing_package, is_installed, refuse_threads
 from .._interpreter._warnings import SetupError, Unobserved, lost_exceptions, refused
 from .._native import native
 from .._stdlib._file_times import FileTimes
@@ -38,6 +42,7 @@ from ._agent_folder import AgentFolder
 from ._compiled_code import Guard, file_of, guard
 from ._file_access import FileAccess
 from ._file_changes import FileChanges
+from ._own_entries import OwnEntries
 from ._package_copies import can_be_copied
 from ._sources import Loader, Sources, original_module
 from ._syncs import Syncs
@@ -46,20 +51,24 @@ from ._unsynced import UnsyncedWrites
 
 FIRST_PROCESS_ID = 1 << 23  # above all real process ids
 _LOGGER_SETTINGS = ("handlers", "filters", "level", "propagate", "disabled", "_cache")
+_MIME_TABLES = ("_db", "inited", "knownfiles", "types_map", "common_types", "suffix_map", "encodings_map", "_types_map_default",
+                "_common_types_default", "_suffix_map_default", "_encodings_map_default")
 
 current: "Process | None" = None
 
 
 class Process:
     def __init__(self, loop: Any, disk: Any, files: AgentFolder, sources: Sources, fresh: list[str],
-                 own_packages: Callable[[], set[str]], *, protects_files: bool, expected_state: str) -> None:
-        """`own_packages` returns the imported packages that the process must execute, beside `fresh`. Raises SetupError."""
+                 own_packages: Callable[[set[str]], set[str]], *, protects_files: bool, expected_state: str) -> None:
+        """`own_packages` takes the packages that the process uses, and returns those that it must execute. Raises SetupError."""
         folder = files.path
         self.logged_errors = _logged_errors.LoggedErrors(loop, sources.installed_program)
         self.lines = _output.Lines(native.name(loop.agent))
         self.exit_functions: list[tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]] = []
         self.logger_settings: dict[tuple[logging.Logger, str], Any] = {}
-        self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program), *own_packages()}
+        self._used_packages = {*sources.words, *fresh}
+        self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program), *own_packages(self._used_packages)}
+        self._imported_packages: set[str] = set()
         self._own_packages, self._shared_imports = own_packages, len(finder.shared_modules)
 
         self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
@@ -88,7 +97,13 @@ class Process:
         self._module_names = {"__main__", *finder.known, *_python_modules_of(self.fresh | sources.own_names)}
         self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
         self._timeout: float | None = None  # the default timeout of sockets that is not in place
+        self._umask = os.umask(0)  # This is the one that is not in place.
+        os.umask(self._umask)
         self._file_times = FileTimes(loop.agent, folder)
+
+        self.entries = OwnEntries()
+        for entries in (vars(builtins), vars(sys), getattr(sys.modules["_csv"], "_dialects")):
+            self.entries.add(entries)
 
     def configure(self, argv: list[str], environment: list[str], number: int, exit_now: Callable[..., Any]) -> None:
         """Call it on the main thread. `number` differs from all other processes'."""
@@ -103,7 +118,8 @@ class Process:
         own: list[tuple[object, dict[str, object]]] = [
             (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
                    "stdout": _output.stream, "stderr": _output.stream}),
-            (builtins, {"__import__": _dependents.recording_import}),
+            (builtins, {"__import__": _dependents.recording_import}), (_dependents, {"before_use": self._use_package}),
+            (mimetypes, copy.deepcopy({name: vars(mimetypes).get(name) for name in _MIME_TABLES})),
             (_open_files, {"application": self._access, "file_guard": self._access}),
             (_logged_errors, {"current": self.logged_errors}),
             (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now}),
@@ -114,13 +130,16 @@ class Process:
             (atexit, {"register": self._register, "unregister": self._unregister}),
             (signal, {"alarm": _refuse_alarm, "pause": _wait_for_signal, "sigwait": _wait_for_signal}),
             (finder, {"known": {}, "user_modules": self._spec_of, "in_application": True, "admit_compiled": self._admit_compiled,
-                      "start_threads": _start_threads}),
+                      "start_threads": _start_threads, "run_import": self.entries.run_shared_import}),
             (_output.sink, {"lines": self.lines})]
         self._settings = [(vars(owner), {name: value for name, value in values.items() if name in vars(owner)})
                           for owner, values in own]
 
     def enter(self) -> None:
         global current
+        if not _cleanup.current:
+            _cleanup.dead_processes.collect_if_due()
+
         current, self._outer_folder = self, os.getcwd()
         try:
             os.chdir(self._working_folder)
@@ -129,6 +148,7 @@ class Process:
 
         self._follow_shared_imports()
         self._swap()
+        self.entries.enter()
         sys.meta_path[:0] = self._import_hooks
         self._module_count = len(sys.modules)
         self._file_times.enter()
@@ -159,6 +179,7 @@ class Process:
         for each in self._import_hooks:
             sys.meta_path.remove(each)
 
+        self.entries.leave()
         self._swap()
         os.chdir(self._outer_folder)
         self._file_times.leave()
@@ -190,19 +211,23 @@ class Process:
                 if isinstance(getattr(module, "__loader__", None), Loader) and not (is_needed and name.split(".")[0] in self.fresh):
                     vars(module).clear()
             self._modules, self._settings, self.logger_settings, self.exit_functions = {}, [], {}, []
-            self._import_hooks = []
+            self._import_hooks, self.entries = [], OwnEntries()
 
     def _swap(self) -> None:
         for variables, own in self._settings:
             for name, value in own.items():
                 own[name], variables[name] = variables[name], value
 
-        removed = {name: sys.modules.pop(name) for name in self._module_names if name in sys.modules}
+        # A process can have hundreds of modules, and replacing an entry takes much less time than removing and adding it.
+        present = sys.modules.keys() & self._module_names
+        removed = dict(zip(present, map(sys.modules.__getitem__, present)))
+        for name in present.difference(self._modules):
+            del sys.modules[name]
         sys.modules.update(self._modules)
 
         timeout = socket.getdefaulttimeout()
         socket.setdefaulttimeout(self._timeout)
-        self._modules, self._timeout = removed, timeout
+        self._modules, self._timeout, self._umask = removed, timeout, os.umask(self._umask)
 
     def _follow_shared_imports(self) -> None:
         """Takes over the own modules that it has just imported as shared ones, and hides those that another process has."""
@@ -211,8 +236,33 @@ class Process:
         new, self._shared_imports = finder.shared_modules[self._shared_imports:], len(finder.shared_modules)
 
         # The process may already use the shared copy of an older package.
-        self.fresh |= _dependents.with_dependents(self._program).union(self._own_packages()).intersection(new)
+        self.fresh |= (_dependents.with_dependents(self._program) | self._own_packages(self._used_packages)).intersection(new)
         self._module_names.update(name for name in new if name.partition(".")[0] in self.fresh)
+
+    def _use_package(self, package: str, importer: str) -> None:
+        """The process is about to import the package. It hides each shared copy that this would reach, if another process has it."""
+        if package in self._imported_packages:
+            return
+        self._imported_packages.add(package)
+
+        # A package that stays shared can keep what it imports in a function.
+        importing = importer.partition(".")[0]
+        if importing in finder.shared_packages and not can_be_copied(importing):
+            _dependents.add_dependent(package, importing)
+        if package in self._used_packages or (importing in self.fresh and package in _dependents.imported_by({importing})):
+            return
+
+        in_use = _dependents.with_dependencies(self._used_packages & finder.shared_packages - {importing}) | {importing}
+        self._used_packages.add(package)
+        hidden = self._own_packages(self._used_packages) - self.fresh - (in_use - {package})
+        self.fresh |= hidden
+        for name in set(_python_modules_of(hidden)) - self._module_names if hidden else ():
+            self._module_names.add(name)
+            self._modules[name] = sys.modules.pop(name)
+
+        # A shared module that imports an own copy is of no use to the next execution.
+        if package in hidden and (shared := importing_package()):
+            _shared_variables.changed_packages.add(shared)
 
     def _adopt_new_modules(self) -> None:
         """Adopts the modules that another loader, such as pytest's, has found in the mirror."""
@@ -324,5 +374,23 @@ class _LoggerSetting:
         return copy.copy(vars(logger)[self._name])
 
 
+def _get_logger(name: str | None = None) -> logging.Logger:
+    """The attributes that the user's code gives to a logger belong to its process."""
+    logger = _get_shared_logger(name)
+    if current and not is_installed(sys._getframe(1).f_code.co_filename):
+        current.entries.add(vars(logger), always_shared=("parent", *_LOGGER_SETTINGS))
+    return logger
+
+
+def _import_module(name: str, package: str | None = None) -> types.ModuleType:
+    """The original does not call `__import__`."""
+    if isinstance(name, str) and not name.startswith("."):
+        _dependents.note_import(name, str(sys._getframe(1).f_globals.get("__name__")))
+    return _import_unseen_module(name, package)
+
+
+_get_shared_logger, _import_unseen_module = logging.getLogger, importlib.import_module
+setattr(logging, "getLogger", _get_logger)
+setattr(importlib, "import_module", _import_module)
 for _name in _LOGGER_SETTINGS:
     setattr(logging.Logger, _name, _LoggerSetting(_name))

@@ -78,6 +78,7 @@ class _Execution:
         _Execution.current = None
         for process in self.processes:
             process.kill()
+        _cleanup.dead_processes.collect()
 
         with _open_files.copying():
             for folders in self.folders.values():
@@ -150,7 +151,7 @@ class Application(Agent):
         loop = self._conclave_own_loop()
         loop.is_application = True
         _cleanup.applications.add(self.id)
-        own_packages = functools.partial(execution.packages.own_packages, object(), sources.words, self.arguments)
+        own_packages = functools.partial(execution.packages.own_packages, object(), arguments=self.arguments)
         process = self._process = Process(loop, self.disk, folder, sources, self.fresh, own_packages,
                                           expected_state=self.expected_final_state, protects_files=self.outside_changes == "refuse")
 

@@ -19,6 +19,8 @@ from . import _carried_files, _descriptors
 CHANGING_EVENTS = {f"os.{name}" for name in ("remove", "rename", "mkdir", "rmdir", "link", "symlink", "truncate", "chmod", "chown",
                                              "utime")} | {"sqlite3.connect"}
 _WARNING_LEVEL = 30  # logging.WARNING
+PROCESSES_PER_DEAD_ONE = 16  # A collection waits until there is one dead process for this many applications.
+_ALLOCATIONS_WHILE_WAITING = 100_000  # The collector's threshold is this high meanwhile.
 
 current: "Cleanup | None" = None
 has_finalisers = False  # whether the user's modules have finalisers, which a crash must not leave to a later garbage collection
@@ -35,6 +37,51 @@ class _Nowhere(io.TextIOBase):
 
 
 _nowhere: Any = _Nowhere()
+
+
+class _DeadProcesses:
+    """The garbage of dead processes must be finalised as in a crash. A collection visits the objects of all processes, so in a
+    large run one serves several deaths. Until then, Python collects rarely, and each of its collections counts as a crash.
+    """
+
+    def __init__(self) -> None:
+        self._count = 0
+        self._descriptors: set[int] = set()  # They are diverted, and may still belong to file objects.
+        self._thresholds = gc.get_threshold()
+        self._outer: Any = None
+        self._has_collected = False
+
+    def add(self, descriptors: set[int]) -> None:
+        if not self._count:
+            self._thresholds = gc.get_threshold()
+            gc.set_threshold(_ALLOCATIONS_WHILE_WAITING)
+            gc.callbacks.append(self._around_collection)
+        self._count += 1
+        self._descriptors |= descriptors
+
+    def collect_if_due(self) -> None:
+        if self._has_collected or self._count * PROCESSES_PER_DEAD_ONE >= len(applications):
+            self.collect()
+
+    def collect(self) -> None:
+        if self._count:
+            gc.collect()
+            gc.callbacks.remove(self._around_collection)
+            gc.set_threshold(*self._thresholds)
+            _descriptors.close_unless_in_files(self._descriptors)
+            self._count, self._descriptors, self._has_collected = 0, set(), False
+
+    def _around_collection(self, phase: str, statistics: object) -> None:
+        global current
+        if phase == "start":
+            self._outer = current, sys.stdout, sys.stderr
+            current, sys.stdout, sys.stderr = Cleanup(-1, crashed=True), _nowhere, _nowhere
+        else:
+            current, sys.stdout, sys.stderr = self._outer
+            self._descriptors, self._has_collected = _descriptors.diverted(self._descriptors), True
+
+
+dead_processes = _DeadProcesses()
 
 
 class Cleanup:
@@ -55,7 +102,10 @@ class Cleanup:
 
     def __exit__(self, *exception: object) -> None:
         global current
-        if self.crashed and (self._folder or has_finalisers):
+        if self.crashed and self._folder:
+            dead_processes.add(self._diversion.ended_descriptors())
+            dead_processes.collect_if_due()
+        elif self.crashed and has_finalisers:
             gc.collect()
 
         (sys.stdout, sys.stderr), current = self._streams, self._outer

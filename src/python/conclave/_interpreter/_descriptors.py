@@ -5,6 +5,7 @@ import functools
 import gc
 import importlib
 import os
+import posix
 import stat
 from typing import Any, Callable, Container, ContextManager, Iterable, NamedTuple
 
@@ -54,18 +55,18 @@ def note_mapping(descriptor: int) -> None:
     _mapped.add(_target(descriptor))
 
 
-def _still_open() -> dict[int, _Opened]:
-    for descriptor in [number for number, opened in _opened.items() if _target(number) != opened.target]:
+def _still_open(numbers: list[int]) -> set[int]:
+    for descriptor in [number for number in numbers if _target(number) != _opened[number].target]:
         del _opened[descriptor]
-    return _opened
+    return _opened.keys() & numbers
 
 
 def owners() -> set[int | None]:
-    return {opened.agent for opened in _still_open().values()}
+    return {_opened[number].agent for number in _still_open(list(_opened))}
 
 
 def descriptors_of(agent: int | None) -> set[int]:
-    return {number for number, opened in _still_open().items() if opened.agent == agent}
+    return _still_open([number for number, opened in _opened.items() if opened.agent == agent])
 
 
 def file_objects(also_old: bool) -> list[Any]:
@@ -112,7 +113,7 @@ class Diversion:
         self._files: list[Any] = []
         if folder:
             self._ended, temporary = own, set()
-            own = own | {int(name) for name in os.listdir("/proc/self/fd") if _target(name).startswith(folder + os.sep)}
+            own = own | _descriptors_within(folder)
             for descriptor in own:
                 os.dup2(_null(), descriptor, inheritable=False)
             _detach_mappings(folder)
@@ -127,16 +128,22 @@ class Diversion:
             os.dup2(_null(), descriptor, inheritable=descriptor == 2)
 
     def end(self) -> None:
-        flush([*self._files, *files_on(_diverted(self._own))])
-        remaining = _diverted(self._saved)
+        flush([*self._files, *files_on(diverted(self._own))])
+        remaining = diverted(self._saved)
         for descriptor, saved in self._saved.items():
             if descriptor in remaining:
                 os.dup2(saved, descriptor, inheritable=descriptor == 2)
             os.close(saved)
 
-        remaining = _diverted(self._ended)
-        for descriptor in remaining - {file.fileno() for file in files_on(remaining)}:  # the descriptors of os.open() and os.pipe()
-            os.close(descriptor)
+    def ended_descriptors(self) -> set[int]:
+        """Lists those of the application that are still open. The caller must pass them to close_unless_in_files()."""
+        return diverted(self._ended)
+
+
+def close_unless_in_files(descriptors: set[int]) -> None:
+    """Closes the descriptors of os.open() and os.pipe(). A file object closes its own."""
+    for descriptor in descriptors - {file.fileno() for file in files_on(descriptors)}:
+        os.close(descriptor)
 
 
 def cut_off(agent: int, folder: str, spared: Container[str]) -> dict[int, str]:
@@ -155,7 +162,22 @@ def cut_off(agent: int, folder: str, spared: Container[str]) -> dict[int, str]:
     return files
 
 
-def _diverted(descriptors: Iterable[int]) -> set[int]:
+def _descriptors_within(folder: str) -> set[int]:
+    """A large run has thousands of descriptors, so this avoids all work for each one but the system call."""
+    listing, prefix, found = posix.open("/proc/self/fd", os.O_RDONLY), folder + os.sep, set()
+    try:
+        for name in posix.listdir(listing):
+            try:
+                if posix.readlink(name, dir_fd=listing).startswith(prefix):
+                    found.add(int(name))
+            except FileNotFoundError:  # It was the copy with which listdir() has read the folder.
+                pass
+    finally:
+        posix.close(listing)
+    return found
+
+
+def diverted(descriptors: Iterable[int]) -> set[int]:
     return {each for each in descriptors if _target(each) == os.devnull}
 
 

@@ -4,39 +4,35 @@ The user's modules are compared before and after steps. That is slow, so after t
 and a change in another step has an unknown author. Installed packages are compared only between executions and at the end.
 
 Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
-variable has changed. State in compiled objects is not seen, and that in closures and caches only for installed packages.
+variable has changed. _reachable_state.py says what belongs to a variable.
 
 A life of an agent lasts until it restarts without its state. A variable of the user's modules or classes counts as shared if two
-agents or lives have changed it, or if one has while its protocol has others that could read it. That fails the run. A variable of
-an installed package gets a note if it has changed, and several processes of applications have had to share that package.
+agents or lives have changed it, or if one has while its protocol has others that could read it. That fails the run, and so does a
+variable of an installed module that the user's code names. Any other variable of an installed package can be a cache, so it only
+gets a note if it has changed while several agents or lives have had to share that package.
 
-The search can miss a change that is deeply nested, in the middle of a large container, or soon undone.
+The search can miss a change that is soon undone.
 """
 
 import collections
-import contextlib
-import functools
-import itertools
 import sys
 import types
 from typing import Any, Callable, Iterable, NamedTuple
 
 from .._native import PACKAGE, native
+from ._cached_results import changed_results
+from ._imports import is_third_party
+from ._reachable_state import CACHED_FUNCTION, PLAIN, ReachableState
 from ._source_facts import facts
 from ._warnings import note, remark
 
-DEPTH_MAX = 4  # the depth to which the containers and objects within a variable are compared
-ELEMENTS_MAX = 64  # the elements that are compared at each end of a container, beside its length
 FIRST_VALUES = 6_000  # the values that are compared before sampling begins
 SKIPPED_STEPS_PER_VALUE = 200
 NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
-_PLAIN = {int, str, bytes, bool, type(None)}
-_CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type, classmethod, staticmethod, property)
-_HIDDEN = ("__", "_conclave", "_abc_", "_value2member_map_")  # a Flag caches its combinations
+_FUNCTIONS = (types.FunctionType, CACHED_FUNCTION, classmethod, staticmethod, property)
+_HIDDEN = ("_conclave", "_abc_", "_value2member_map_")  # a Flag caches its combinations
 _WITHIN = "()"  # ends the name of the state within a function
-_CACHED_FUNCTION = type(functools.cache(id))
-_SEQUENCES = (list, tuple, collections.deque, set, bytearray)
 
 
 class _Life(NamedTuple):
@@ -54,17 +50,17 @@ class _Layout:
         self.plain: list[tuple[str, int]] = []
         self.data: list[tuple[str, int]] = []
         self.classes: list[tuple[str, int]] = []
-        self.functions: list[tuple[str, int]] = []
         for at, (name, cls) in enumerate(zip(names, types_of_values)):
-            if name.startswith(_HIDDEN):
+            if name.startswith(_HIDDEN) or issubclass(cls, (types.ModuleType, types.BuiltinFunctionType)):
                 continue
-            if cls in (types.FunctionType, _CACHED_FUNCTION):
-                self.functions.append((f"{prefix}.{name}{_WITHIN}", at))
-            if issubclass(cls, type):
-                self.classes.append((f"{prefix}.{name}", at))
-            elif not issubclass(cls, _CODE):
-                group = self.plain if type(cls) is type and cls in _PLAIN else self.data
+            if cls in _FUNCTIONS:
+                self.data.append((f"{prefix}.{name}{_WITHIN}", at))
+            elif not name.startswith("__"):
+                group = self.classes if issubclass(cls, type) else self.plain if type(cls) is type and cls in PLAIN else self.data
                 group.append((f"{prefix}.{name}", at))
+
+        # An object that a function also holds is reported under the name of its variable.
+        self.data.sort(key=lambda each: each[0].endswith(_WITHIN))
 
 
 _layouts: dict[str, _Layout] = {}  # the latest layout of each module and class
@@ -73,13 +69,26 @@ _layouts: dict[str, _Layout] = {}  # the latest layout of each module and class
 class _Snapshot:
     """The variables of some modules and of their classes. It keeps no object alive, and calls no method of the user."""
 
-    def __init__(self, modules: Iterable[str]) -> None:
+    def __init__(self, modules: Iterable[str], reachable: ReachableState) -> None:
         self.values = 1
         self.states: dict[str, object] = {}
-        self._seen: set[int] = set()
+        self._reachable = reachable
         for module in modules:
-            self._package, self._is_installed = module.partition(".")[0], module not in _user_modules
             self._add(module, getattr(sys.modules.get(module), "__dict__", {}), module)
+        self.values += reachable.values
+
+    @classmethod
+    def of_user_modules(cls) -> "_Snapshot":
+        snapshot = cls(_user_modules, ReachableState(_user_modules.__contains__))
+        results, values = changed_results()
+        snapshot.states |= {f"{name}(...)": state for name, state in results.items() if state}
+        snapshot.values += values
+        return snapshot
+
+    @classmethod
+    def of_installed(cls, module: str) -> "_Snapshot":
+        package = module.partition(".")[0]
+        return cls([module], ReachableState(lambda name: name.partition(".")[0] == package, counts_caches=True))
 
     def changes_since(self, earlier: "_Snapshot") -> list[str]:
         if self.states == earlier.states:
@@ -96,61 +105,12 @@ class _Snapshot:
         for name, at in layout.plain:
             self.states[name] = values[at]
         for name, at in layout.data:
-            self._seen.clear()
-            try:
-                self.states[name] = self._state(values[at], DEPTH_MAX)
-            except Exception:  # an unusual class is not watched
-                pass
-
-        for name, at in layout.functions if self._is_installed else ():
-            self._seen.clear()
-            with contextlib.suppress(Exception):
-                self.states[name] = self._state_within(values[at])
+            self.states[name] = self._reachable.of(values[at])
 
         if module:
             for name, at in layout.classes:
                 if (members := vars(values[at])).get("__module__") == module:
                     self._add(name, members, None)
-
-    def _state_within(self, function: Any) -> object:
-        if type(function) is _CACHED_FUNCTION:
-            return function.cache_info().currsize
-        held = [*(function.__defaults__ or ()), *(cell.cell_contents for cell in function.__closure__ or ())]
-        return held and self._states(held, DEPTH_MAX)
-
-    def _state(self, value: Any, depth: int) -> object:
-        self.values += 1
-        cls = type(value)
-        if cls in _PLAIN:
-            return value
-        if cls is float or cls is itertools.count:
-            return repr(value)
-
-        address = id(value)  # once, because each call raises an audit event
-        if depth == 0 or address in self._seen:
-            return address
-        self._seen.add(address)
-
-        if issubclass(cls, dict):
-            return dict.__len__(value), [self._states(part, depth) for part in (dict.keys(value), dict.values(value))]
-        base: Any
-        for base in _SEQUENCES:
-            if issubclass(cls, base):
-                return base.__len__(value), self._states(value if cls is base else list(base.__iter__(value)), depth)
-
-        is_data = cls.__module__ in _user_modules or str(cls.__module__).partition(".")[0] in (self._package, "types", "queue")
-        if is_data and cls.__dictoffset__ and not issubclass(cls, _CODE):
-            return self._state(object.__getattribute__(value, "__dict__"), depth)
-        return address
-
-    def _states(self, values: Any, depth: int) -> list[object]:
-        elements = list(itertools.islice(values, ELEMENTS_MAX))
-        if len(values) > ELEMENTS_MAX and not isinstance(values, set):
-            elements += itertools.islice(reversed(values), ELEMENTS_MAX)
-        if _PLAIN.issuperset(map(type, elements)):
-            self.values += len(elements)
-            return elements
-        return [self._state(each, depth - 1) for each in elements]
 
 
 _user_modules: tuple[str, ...] = ()
@@ -162,7 +122,9 @@ _authors: dict[str, set[_Life | None]] = {}  # by variable; None is unknown
 _lives: dict[int, _Life] = {}  # the latest life of each agent
 _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
+_watched_packages: set[str] = set()
 _installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
+_used_by_components: dict[str, _Snapshot] = {}  # It has their installed modules as they were before the first step.
 changed_packages: set[str] = set()  # like their changes, this outlasts an execution
 can_be_copied: Callable[[str], bool] = lambda package: False  # if so, no two processes share the package
 _is_inspecting = True  # whether the steps of this execution are inspected
@@ -186,15 +148,35 @@ def add_life(agent: int, protocol: type) -> None:
 def _changes() -> list[str]:
     """The names of the variables that have changed since the previous call."""
     global _latest, _values_compared, _is_inspecting, _has_inspected, _has_seen_change
-    earlier, _latest = _latest, _Snapshot(_user_modules)
+    earlier, _latest = _latest, _Snapshot.of_user_modules()
     _values_compared += _latest.values
     if earlier is None:
         _is_inspecting, _has_inspected = _has_seen_change or not _has_inspected, True
+        _used_by_components.update({each: _Snapshot.of_installed(each) for each in _installed_modules_in_use()
+                                    if each not in _used_by_components})
         return []
 
     names = _latest.changes_since(earlier)
     _has_seen_change = _has_seen_change or bool(names)
     return names
+
+
+def _installed_modules_in_use() -> list[str]:
+    """Lists the installed modules that the user's modules have imported, or from which they have taken a function or a class."""
+    names: set[str] = set()
+    for value in (each for module in _user_modules for each in vars(sys.modules.get(module, object)).values()):
+        if type(value) is types.ModuleType:
+            names.add(value.__name__)
+        elif issubclass(type(value), (type, types.FunctionType)):
+            names.add(str(value.__module__))
+
+    # The statement `import a.b` gives a name only to `a`.
+    if names := {name for name in names if is_third_party(name.partition(".")[0])}.difference(_user_modules):
+        for name in (pending := sorted(names)):
+            inner = {f"{name}.{word}" for word in facts().foreign}.intersection(sys.modules).difference(names, _user_modules)
+            names |= inner
+            pending += inner
+    return sorted(names)
 
 
 def before_step() -> None:
@@ -233,22 +215,29 @@ def add_application(names: Iterable[str]) -> None:
     """Takes the names under which it may import installed packages."""
     packages = [name for name in names if name not in sys.stdlib_module_names and name not in (PACKAGE, "__main__")]
     _applications.update(packages)
-    watch_imported_packages()
+    watch_packages(packages)
+
+
+def watch_packages(packages: Iterable[str]) -> None:
+    """Call it before an application uses their shared copies."""
+    if new := set(packages) - _watched_packages:
+        _watched_packages.update(new)
+        watch_imported_packages()
 
 
 def watch_imported_packages() -> None:
-    if not _applications:
+    if not _watched_packages:
         return
 
     for module in list(sys.modules):
-        if module not in _installed and module.partition(".")[0] in _applications and module not in _user_modules:
-            _installed[module] = _Snapshot([module])
+        if module not in _installed and module.partition(".")[0] in _watched_packages and module not in _user_modules:
+            _installed[module] = _Snapshot.of_installed(module)
 
 
 def find_changed_packages() -> None:
     """Updates `changed_packages`. Requires that no application is running."""
     for module, earlier in _installed.items():
-        if (package := module.partition(".")[0]) not in changed_packages and _Snapshot([module]).changes_since(earlier):
+        if (package := module.partition(".")[0]) not in changed_packages and _Snapshot.of_installed(module).changes_since(earlier):
             changed_packages.add(package)
 
 
@@ -256,6 +245,7 @@ def report() -> None:
     global _latest
     if _latest:
         _note_changes_between_steps()
+        _report_installed_modules()
     if not _is_inspecting:
         _latest = None  # a further call has nothing to compare
 
@@ -272,12 +262,29 @@ def report() -> None:
     changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():
         if _applications[package := module.partition(".")[0]] > 1 and native.gives_advice() and not can_be_copied(package):
-            changed[package] += [name for name in _Snapshot([module]).changes_since(earlier) if not name.endswith(_WITHIN)]
+            names = _Snapshot.of_installed(module).changes_since(earlier)
+            changed[package] += [name for name in names if not name.endswith(_WITHIN)]
     for package, names in changed.items():
         if names:
             remark("shared_library", f"several applications have changed {_listed(names)}, and they share the installed package "
                    f"`{package}`, because a compiled module cannot be loaded twice: if that is more than a cache, try "
                    f"`fresh: [{package}]`")
+
+
+def _report_installed_modules() -> None:
+    """An installed module keeps its state between the executions of a search, so the author of a change is unknown."""
+    if not (_is_inspecting and native.gives_advice() and _is_shared({None})):
+        return
+
+    changed = [name for module, earlier in _used_by_components.items() if module.partition(".")[0] not in _applications
+               for name in _Snapshot.of_installed(module).changes_since(earlier) if not name.endswith(_WITHIN)]
+    named = [name for name in changed if name.rpartition(".")[2] in facts().foreign]
+    for name in named:
+        _authors.setdefault(name, set()).add(None)
+
+    if others := [name for name in changed if name not in named]:
+        remark("shared_library", f"agents have changed {_listed(others)} in an installed package, which they all share: if that is "
+               "more than a cache, run the code as a `python_application`")
 
 
 def _is_meant_for_instances(name: str, authors: set[_Life | None]) -> bool:

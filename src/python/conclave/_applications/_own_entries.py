@@ -1,0 +1,63 @@
+"""The dictionaries of the interpreter in which a process has its own entries, such as the variables of `builtins`.
+
+The standard library is never executed twice, and compiled code holds these dictionaries themselves. So a process puts its entries
+into them for each step, and takes out afterwards all that it has changed.
+"""
+
+import operator
+from typing import Any, Callable
+
+_ABSENT = object()
+
+
+def _differences(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
+    if len(before) == len(after) and all(map(operator.is_, before.values(), after.values())):
+        return {}
+    return {name: value for name in before | after if (value := after.get(name, _ABSENT)) is not before.get(name, _ABSENT)}
+
+
+def _update(entries: dict[str, Any], changes: dict[str, Any]) -> None:
+    for name, value in changes.items():
+        if value is _ABSENT:
+            entries.pop(name, None)
+        else:
+            entries[name] = value
+
+
+class _Dictionary:
+    def __init__(self, entries: dict[str, Any], always_shared: tuple[str, ...]) -> None:
+        self.entries, self.always_shared = entries, always_shared
+        self.shared = entries.copy()  # These are the entries without the changes of the process.
+        self.own: dict[str, Any] = {}
+
+
+class OwnEntries:
+    def __init__(self) -> None:
+        self._dictionaries: dict[int, _Dictionary] = {}
+
+    def add(self, entries: dict[str, Any], always_shared: tuple[str, ...] = ()) -> None:
+        """From now on, the changes that the process makes in this dictionary are its own."""
+        if (address := id(entries)) not in self._dictionaries:
+            self._dictionaries[address] = _Dictionary(entries, always_shared)
+
+    def enter(self) -> None:
+        for each in self._dictionaries.values():
+            each.shared = each.entries.copy()
+            if each.own:
+                _update(each.entries, each.own)
+
+    def leave(self) -> None:
+        for each in self._dictionaries.values():
+            each.own = _differences(each.shared, each.entries)
+            if each.own:
+                each.own = {name: value for name, value in each.own.items() if name not in each.always_shared}
+                _update(each.entries, {name: each.shared.get(name, _ABSENT) for name in each.own})
+
+    def run_shared_import(self, name: str, work: Callable[[], Any]) -> Any:
+        """A shared module is executed only once, so its changes are for all processes."""
+        before = [(each, each.entries.copy()) for each in self._dictionaries.values()]
+        try:
+            return work()
+        finally:
+            for each, entries in before:
+                _update(each.shared, _differences(entries, each.entries))
