@@ -43,6 +43,7 @@ from ._compiled_code import Guard, file_of, guard
 from ._file_access import FileAccess
 from ._file_changes import FileChanges
 from ._own_entries import OwnEntries
+from ._own_modules import OwnModules
 from ._package_copies import can_be_copied
 from ._sources import Loader, Sources, original_module
 from ._syncs import Syncs
@@ -92,9 +93,9 @@ class Process:
         self._state_when_killed: _final_state.FinalProcess | None = None
         self._working_folder = files.variables["PWD"]
 
-        self._modules = {"__main__": types.ModuleType("__main__")}
+        self._modules = OwnModules([*finder.known, *_python_modules_of(self.fresh | sources.own_names)],
+                                   {"__main__": types.ModuleType("__main__")})
         self._import_hooks: list[Any] = []  # pytest's hooks, while they are not in place
-        self._module_names = {"__main__", *finder.known, *_python_modules_of(self.fresh | sources.own_names)}
         self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
         self._timeout: float | None = None  # the default timeout of sockets that is not in place
         self._umask = os.umask(0)  # This is the one that is not in place.
@@ -207,10 +208,10 @@ class Process:
 
             # The caches of libraries would keep all that a module refers to. But a shared module may have imported an own package.
             is_needed = any(_dependents.with_dependents(package) - self.fresh for package in self.fresh)
-            for name, module in self._modules.items():
+            for name, module in self._modules.waiting().items():
                 if isinstance(getattr(module, "__loader__", None), Loader) and not (is_needed and name.split(".")[0] in self.fresh):
                     vars(module).clear()
-            self._modules, self._settings, self.logger_settings, self.exit_functions = {}, [], {}, []
+            self._modules, self._settings, self.logger_settings, self.exit_functions = OwnModules((), {}), [], {}, []
             self._import_hooks, self.entries = [], OwnEntries()
 
     def _swap(self) -> None:
@@ -218,16 +219,11 @@ class Process:
             for name, value in own.items():
                 own[name], variables[name] = variables[name], value
 
-        # A process can have hundreds of modules, and replacing an entry takes much less time than removing and adding it.
-        present = sys.modules.keys() & self._module_names
-        removed = dict(zip(present, map(sys.modules.__getitem__, present)))
-        for name in present.difference(self._modules):
-            del sys.modules[name]
-        sys.modules.update(self._modules)
+        self._modules.swap()
 
         timeout = socket.getdefaulttimeout()
         socket.setdefaulttimeout(self._timeout)
-        self._modules, self._timeout, self._umask = removed, timeout, os.umask(self._umask)
+        self._timeout, self._umask = timeout, os.umask(self._umask)
 
     def _follow_shared_imports(self) -> None:
         """Takes over the own modules that it has just imported as shared ones, and hides those that another process has."""
@@ -237,10 +233,12 @@ class Process:
 
         # The process may already use the shared copy of an older package.
         self.fresh |= (_dependents.with_dependents(self._program) | self._own_packages(self._used_packages)).intersection(new)
-        self._module_names.update(name for name in new if name.partition(".")[0] in self.fresh)
+        for name in new:
+            if name.partition(".")[0] in self.fresh:
+                self._modules.add(name)
 
     def _use_package(self, package: str, importer: str) -> None:
-        """The process is about to import the package. It hides each shared copy that this would reach, if another process has it."""
+        """Call it before an import. It hides each shared copy that the import would reach, if another process has it."""
         if package in self._imported_packages:
             return
         self._imported_packages.add(package)
@@ -256,9 +254,8 @@ class Process:
         self._used_packages.add(package)
         hidden = self._own_packages(self._used_packages) - self.fresh - (in_use - {package})
         self.fresh |= hidden
-        for name in set(_python_modules_of(hidden)) - self._module_names if hidden else ():
-            self._module_names.add(name)
-            self._modules[name] = sys.modules.pop(name)
+        for name in _python_modules_of(hidden) if hidden else ():
+            self._modules.hide(name)
 
         # A shared module that imports an own copy is of no use to the next execution.
         if package in hidden and (shared := importing_package()):
@@ -267,8 +264,8 @@ class Process:
     def _adopt_new_modules(self) -> None:
         """Adopts the modules that another loader, such as pytest's, has found in the mirror."""
         for name, module in list(sys.modules.items()):
-            if name not in self._module_names and (file := file_of(module)).startswith(self._folder + os.sep):
-                self._module_names.add(name)
+            if name not in self._modules and (file := file_of(module)).startswith(self._folder + os.sep):
+                self._modules.add(name)
                 _open_files.note_module(file)
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
@@ -283,7 +280,7 @@ class Process:
                 _move(found, real)
             return None
 
-        self._module_names.add(found.name)
+        self._modules.add(found.name)
         if is_source:
             found.loader = Loader(found.name, file)
             if not file.startswith(self._folder) and (package == self._program or not is_installed(file)):

@@ -32,7 +32,7 @@ class ReachableState:
 
     def of(self, value: Any) -> list[object]:
         try:
-            if type(value) is types.FunctionType and not _may_hold_state(value):
+            if issubclass(type(value), types.FunctionType) and not _may_hold_state(value):
                 self.values += 1
                 return []
             return self._describe(value)
@@ -66,7 +66,7 @@ class ReachableState:
 
     def _parts_of(self, value: Any, cls: Any) -> list[Any] | None:
         """The result is None for an object that counts by its identity."""
-        if cls is types.FunctionType:
+        if issubclass(cls, types.FunctionType):
             return self._parts_of_function(value)
         if issubclass(cls, dict):
             return [*dict.keys(value), *dict.values(value)]
@@ -109,7 +109,7 @@ def _entries(attributes: dict[str, Any]) -> list[Any]:
 def _slots_of(value: object, cls: type) -> Iterable[Any]:
     for members in (vars(base) for base in cls.__mro__ if "__slots__" in vars(base)):
         for name, member in members.items():
-            if type(member) is types.MemberDescriptorType and not name.startswith("_conclave"):
+            if issubclass(type(member), types.MemberDescriptorType) and not name.startswith("_conclave"):
                 yield from _content_of(lambda: member.__get__(value))
 
 

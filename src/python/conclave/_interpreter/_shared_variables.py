@@ -165,8 +165,8 @@ def _installed_modules_in_use() -> list[str]:
     """Lists the installed modules that the user's modules have imported, or from which they have taken a function or a class."""
     names: set[str] = set()
     for value in (each for module in _user_modules for each in vars(sys.modules.get(module, object)).values()):
-        if type(value) is types.ModuleType:
-            names.add(value.__name__)
+        if issubclass(type(value), types.ModuleType):
+            names.add(str(object.__getattribute__(value, "__dict__").get("__name__")))
         elif issubclass(type(value), (type, types.FunctionType)):
             names.add(str(value.__module__))
 

@@ -203,7 +203,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"shallow_garbage_collection", AdvisoryLevels::note,
      "The blocks of a distant Mysticeti validator can be older than `gc_depth`.", "`option`, `value`, `rounds`"},
     {"shared_file", AdvisoryLevels::note, "An application changed a file outside its own folder."},
-    {"shared_library", AdvisoryLevels::note, "Applications share the state of a package with a compiled module."},
+    {"shared_library", AdvisoryLevels::note, "Agents share the state of an installed package."},
     {"shared_variable", AdvisoryLevels::warning,
      "Agents [share a variable](python-api.md#shared-state) that real processes would not."},
     {"shortened_workload", AdvisoryLevels::either,
