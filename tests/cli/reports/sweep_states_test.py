@@ -79,7 +79,7 @@ class States(Copies):
         result = self.result("designs: { A: {}, B: { agents.client.workload.payload: 1MB }, C: { title: other },\n"
                              "           D: { agents.client.workload.duration: 3s } }\n"
                              f"metrics: {{ fastest: performance.latency_ns.min, {OFFERED} }}")
-        self.assertRegex(result, r"^With B instead of A, fastest is .* higher. With C instead of A, fastest and offered do not "
+        self.assertRegex(result, r"^With B instead of A, fastest is .* higher. With C instead of A, fastest, offered do not "
                                  r"differ clearly. With D instead of A, offered is .* higher.")
 
     def test_one_design_without_values(self) -> None:

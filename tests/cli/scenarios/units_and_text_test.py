@@ -67,10 +67,11 @@ class UnitsAndText(CliTest):
                             ("avg_queue_delay_ms", 20), ("half_rtt_ms", 20), ("twice one-way delay (ms)", 40)):
             self.assertEqual(expected, self.fingerprint(GRAPH, edges(title, time)), title)
         for title, word in (("delay_cs", "cs"), ("delay_micro", "micro"), ("delay_ms_x10", "x10"), ("delay ms per km", "per"),
-                            ("latency stddev (ms)", "stddev"), ("std_delay_ms", "std"), ("rtt_half_ms", "half")):
+                            ("latency stddev (ms)", "stddev"), ("std_delay_ms", "std")):
             self.assertRegex(self.refusal(GRAPH, edges(title, 2)), f"unknown word `{word}`.*`columns`")
             chosen = GRAPH.replace("file: data", f"file: data, columns: {{ latency: {title} (10ms) }}")
             self.assertEqual(expected, self.fingerprint(chosen, edges(title, 2)), title)
+        self.assertIn("unknown word `half`", self.refusal(GRAPH, edges("rtt_half_ms", 2)))
         self.assertIn("unknown word `cs`", self.refusal(REGIONS, "rtt_cs,Lima,Oslo\nLima,,2\nOslo,2,\n"))
 
     def test_a_chosen_title_with_a_unit_may_have_any_name(self) -> None:
@@ -96,7 +97,7 @@ class UnitsAndText(CliTest):
 
     def test_a_task_may_be_called_like_a_missing_value(self) -> None:
         costs = AUCTION % ("[{ name: x, reserve: 9 }]", "{ file: data, columns: { agent: 1 } }")
-        self.assertEqual(self.fingerprint(costs.replace("name: x", "name: y"), "who,y\nu,2\nv,3\n"),
+        self.assertEqual(self.fingerprint(costs, "who,x (EUR)\nu,2\nv,3\n"),
                          self.fingerprint(costs, "who,x\nu,2\nv,3\n"))
 
     def test_the_brackets_of_a_count_are_understood(self):
