@@ -75,8 +75,11 @@ class HostPrice(Sweeps):
         self.assertAlmostEqual(2 * 0.01 * period_s(result), result["outcome"]["hierarchy"]["paid"])
         self.assertEqual(2, result["outcome"]["hierarchy"]["paid_hosts"])
 
-        pool = self.priced(TEAM, *shared, "agents.member.hierarchy_member.elastic={least: 0, start_up: 1s, keep_alive: 2s}")
-        self.assertAlmostEqual(2 * 2 * (1 + 4 + 2) * 0.01, pool["outcome"]["hierarchy"]["paid"], delta=0.01)
+        # Two workers are on at the same time on each host.
+        elastic = "agents.member.hierarchy_member={all_cores: false, elastic: {least: 0, start_up: 1s, keep_alive: 2s}}"
+        pool = self.priced(TEAM, *shared, elastic)["outcome"]["hierarchy"]
+        self.assertAlmostEqual(2 * 2 * (1 + 4 + 2) * 0.01, pool["paid"], delta=0.01)
+        self.assertAlmostEqual(0.01 * pool["pool"]["worker_ns"] / 1e9 / 2, pool["paid"], delta=0.01)
 
     def test_a_unit_of_money_in_which_rounding_would_choose_the_winner_is_refused(self) -> None:
         small = "agents.seller.auctioneer.tasks=[{operations: 100Mf}]"
