@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
+#include <utility>
 
 namespace conclave {
 
@@ -32,6 +33,16 @@ std::string as_in_url(std::string_view value, std::string_view kept, std::string
     }
   }
   return encoded;
+}
+
+std::string with_each_replaced(std::string text, const std::string& old_part, const std::string& new_part) {
+  for (std::size_t at = text.find(old_part); at != std::string::npos; at = text.find(old_part, at + new_part.size()))
+    text.replace(at, old_part.size(), new_part);
+  return text;
+}
+
+std::string reference_to_variable(const std::string& name) {
+  return fmt::format("${{{}}}", name);
 }
 
 }  // namespace
@@ -69,6 +80,29 @@ std::string ConcealedValues::replaced_in(std::string_view text) const {
     }
   }
   return replaced;
+}
+
+std::string ConcealedValues::referenced_in(std::string path) const {
+  const std::string original = path;
+  for (const auto& [value, name] : names_) {
+    if (path.find(value) == std::string::npos) continue;
+
+    // An encoded value, or one that is part of another variable's name, could not be restored.
+    std::string referenced = with_each_replaced(path, value, reference_to_variable(name));
+    if (with_shell_values(referenced) == original) path = std::move(referenced);
+  }
+  return path;
+}
+
+bool refers_to_shell(std::string_view path) {
+  return path.find("${") != std::string_view::npos;
+}
+
+std::string with_shell_values(std::string path) {
+  if (!refers_to_shell(path)) return path;
+  for (const auto& [name, value] : shell_variables())
+    path = with_each_replaced(std::move(path), reference_to_variable(name), value);
+  return path;
 }
 
 ConcealedValues& concealed_values() {

@@ -26,10 +26,17 @@ class ConcealedValues {
   bool occur_in(std::string_view text) const;
   /// Returns the text with `$NAME` in place of each value.
   std::string replaced_in(std::string_view text) const;
+  /// Returns the path with `${NAME}` in place of each value that it has literally. with_shell_values() restores it.
+  std::string referenced_in(std::string path) const;
 
  private:
   std::map<std::string, std::string, std::greater<>> names_;  ///< The key is a value, and precedes its prefixes.
 };
+
+/// Whether referenced_in() may have changed this path.
+bool refers_to_shell(std::string_view path);
+/// Replaces each `${NAME}` by the present value of that variable, if it is set.
+std::string with_shell_values(std::string path);
 
 /// The values that Python code has received in this process and its ancestors.
 ConcealedValues& concealed_values();

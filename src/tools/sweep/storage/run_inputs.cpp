@@ -4,6 +4,7 @@
 
 #include "simulator/scenario/files/file_identity.hpp"
 #include "simulator/scenario/files/input_files.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 #include "tools/sweep/storage/store.hpp"
 
 namespace conclave {
@@ -35,7 +36,8 @@ std::vector<RunInput> RunInputs::entries_for(const PythonReads& reads) const {
   // The project's files move with it. A file that has only the root in common with it stays in its place.
   const auto stored_path = [&](const fs::path& file) {
     const auto common = std::ranges::mismatch(folder_, file).in1;
-    return std::distance(folder_.begin(), common) > 1 ? relative_path(file) : file.string();
+    const bool moves = std::distance(folder_.begin(), common) > 1;
+    return concealed_values().referenced_in(moves ? relative_path(file) : file.string());
   };
 
   std::vector<RunInput> entries;
@@ -46,7 +48,7 @@ std::vector<RunInput> RunInputs::entries_for(const PythonReads& reads) const {
 }
 
 fs::path RunInputs::file_of(const RunInput& input) const {
-  const fs::path file = (folder_ / input.path).lexically_normal();
+  const fs::path file = (folder_ / with_shell_values(input.path)).lexically_normal();
   return file.has_filename() ? file : file.parent_path();
 }
 
@@ -67,7 +69,7 @@ void RunInputs::note_outputs(const std::vector<RunInput>& inputs) {
 }
 
 bool RunInputs::is_current(const RunInput& input) {
-  if (input.hash == kOutputOfRun) return true;
+  if (input.hash == kOutputOfRun || (variables_ == Variables::ignored && refers_to_shell(input.path))) return true;
   const std::optional<QuestionKind> kind = kind_of_answer(input.hash);
   const auto question = [&] {
     return Question{kind.value_or(QuestionKind::content),
