@@ -25,6 +25,7 @@
 #include "simulator/scenario/files/shipped.hpp"
 #include "simulator/scenario/python/python_confinement.hpp"
 #include "simulator/scenario/python/python_files.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 #include "simulator/scenario/python/python_start.hpp"
 
 namespace conclave::python {
@@ -77,6 +78,7 @@ std::string start_runtime() {
   const bool collects = api.PyGC_Disable() != 0;  // nearly all that the package's imports create stays
   try {
     runtime("start")();
+    if (python_reads().wants_compiled_reads()) runtime("observe_libraries")();
     if (is_reexecuted) runtime("shift_addresses")();
   } catch (const Raised&) {
     throw UserError(fmt::format("cannot import {}: {}", package.string(),

@@ -57,6 +57,10 @@ def start() -> None:
     gc.freeze()  # a collection in a forked run would copy every page that holds these objects
 
 
+def observe_libraries() -> None:
+    importlib.import_module("._interpreter._library_files", __package__).install()
+
+
 def shift_addresses() -> None:
     """Occupies some blocks of each small size, for the second of two runs that must be equal.
 
@@ -108,6 +112,8 @@ def final_processes() -> list[Any]:
 
 
 def note_compiled_reads() -> None:
+    if library_files := sys.modules.get(f"{__package__}._interpreter._library_files"):
+        library_files.note_uses()
     if protocol := sys.modules.get(f"{__package__}._applications._protocol"):
         protocol.note_compiled_reads()
 

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "python/cpython/native.hpp"
+#include "python/hosting/library_files.hpp"
 #include "simulator/scenario/python/python_reads.hpp"
 #include "simulator/scenario/python/shell_variables.hpp"
 
@@ -23,7 +24,17 @@ void conceal_variable(Arguments given) {
   if (found != shell_variables().end()) concealed_values().add(found->first, found->second);
 }
 
+/// The argument is a function that takes a path as bytes, and returns whether that file counts.
+void note_files_of_libraries(Arguments given) {
+  const Object counts = to_python(given[0]);
+  for (const auto& [file, use] : files_of_libraries())
+    if (counts(Bytes{file.native()}).as<bool>()) python_reads().note_library_use(file, use);
+}
+
 const bool registered =
+    add_native<0>("exempt_loaded_libraries", [](Arguments) { exempt_loaded_libraries(); }) &&
+    add_native<0>("observe_new_libraries", [](Arguments) { observe_new_libraries(); }) &&
+    add_native<1>("note_files_of_libraries", [](Arguments given) { note_files_of_libraries(given); }) &&
     add_native<2>("note_question", [](Arguments given) { note_question(given); }) &&
     add_native<1>("note_file_write", [](Arguments given) { python_reads().note_write(used_name(given[0])); }) &&
     add_native<1>("note_import", [](Arguments given) { python_reads().note_import(used_name(given[0])); }) &&

@@ -11,6 +11,7 @@
 #include "simulator/engine/platform/platform.hpp"
 #include "simulator/scenario/document/include.hpp"
 #include "simulator/scenario/document/override.hpp"
+#include "simulator/scenario/python/python_reads.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 #include "tools/sweep/design/axis.hpp"
 #include "tools/sweep/design/completion_bound.hpp"
@@ -297,6 +298,8 @@ std::optional<RunValue> Campaign::stop_value(const RunRecord& run) const {
 }
 
 LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use) {
+  python_reads().ask_for_compiled_reads();  // A library can read a file while the scenario is loaded.
+
   Campaign campaign;
   LoadedSweep loaded = load_sweep(file);
   if (!loaded.sweep) return {.messages = loaded.errors};

@@ -33,6 +33,15 @@ void PythonReads::note_write(const fs::path& file) {
   if (!written_.contains(file)) written_[file] = {file_stamp(file), file_stamp(write_ahead_log_of(file))};
 }
 
+void PythonReads::note_library_use(const fs::path& file, const LibraryUse& use) {
+  if (std::error_code failed; fs::is_directory(file, failed)) return;
+
+  // A file that is gone was temporary, although its creation may not have been seen.
+  if (use.writes || (use.stamp != kMissingStamp && file_stamp(file) == kMissingStamp))
+    written_.try_emplace(file, Written{use.stamp, file_stamp(write_ahead_log_of(file))});
+  if (use.reads) asked_.try_emplace({QuestionKind::content, file}, Asked{.stamp = use.stamp});
+}
+
 bool PythonReads::is_unused_module(const fs::path& file) const {
   return named_.contains(file) && !has_imported(file) && !asked_.contains({QuestionKind::content, file});
 }

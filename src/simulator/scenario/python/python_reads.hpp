@@ -13,6 +13,13 @@
 
 namespace conclave {
 
+/// How compiled libraries have opened a file.
+struct LibraryUse {
+  FileStamp stamp{};  ///< The stamp is from before the first use.
+  bool reads = false;
+  bool writes = false;
+};
+
 /// All paths are absolute. Each function is called before the operation that it notes.
 class PythonReads {
  public:
@@ -20,6 +27,8 @@ class PythonReads {
   void note_question(const Question& question);
   /// The code may create, change or remove the file.
   void note_write(const std::filesystem::path& file);
+  /// Unlike the other operations, this one is noted afterwards.
+  void note_library_use(const std::filesystem::path& file, const LibraryUse& use);
 
   /// The code imports this module.
   void note_import(const std::filesystem::path& module) { imported_.insert(module); }
@@ -29,7 +38,7 @@ class PythonReads {
   /// Whether it is a named module that the code has neither imported nor read.
   bool is_unused_module(const std::filesystem::path& file) const;
 
-  /// Finding out what compiled code has read takes time at the end of a run, so that is done only on request.
+  /// Finding out what compiled code has read takes time, so that is done only on request.
   void ask_for_compiled_reads() { wants_compiled_reads_ = true; }
   bool wants_compiled_reads() const { return wants_compiled_reads_; }
 

@@ -186,7 +186,6 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
   std::string resolved = key_of_scenario(campaign, scenario, files);
   const ProgramFiles program_files(scenario);
-  python_reads().ask_for_compiled_reads();
 
   const HistogramRecording recording;  // The stored results then also serve a percentile that is added later.
   SortedJson results;
