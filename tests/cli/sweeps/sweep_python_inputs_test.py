@@ -103,6 +103,15 @@ class PythonInputs(CliTest):
         self.expect(OK, self.conclave("sweep", "export", "sweep.yaml"))
         self.assertEqual(0, self.runs_done())
 
+    def test_a_file_that_is_named_after_a_variable(self):
+        self.write("made-up-key.json", "1")
+        self.define('during_run = lambda: (HERE / (os.environ["KEY"] + ".json")).read_text()')
+        self.assertEqual([2, 0], [self.runs_done(KEY="made-up-key"), self.runs_done(KEY="made-up-key")])
+        self.assertNotIn(b"made-up-key", (self.folder / "results/sweep.sqlite").read_bytes())
+        self.expect(OK, self.conclave("sweep", "export", "sweep.yaml"))
+        self.write("made-up-key.json", "2")
+        self.assertEqual(2, self.runs_done(KEY="made-up-key"))
+
     def test_all_variables(self):
         self.define("during_run = os.environ.copy")
         self.assertEqual([2, 0, 2], [self.runs_done(), self.runs_done(OLDPWD="/"), self.runs_done(OTHER="1")])
@@ -191,6 +200,139 @@ class PythonInputs(CliTest):
                     libc = ctypes.CDLL(None)
                     assert libc.read(libc.open(bytes(HERE / "{name}"), 0), ctypes.create_string_buffer(1), 1) == 1""", APPLICATION)
                 self.assert_depends_on(name)
+
+    def test_a_file_that_a_compiled_library_opens(self):
+        self.write("table", "1")
+        self.define("""
+            import ssl
+
+            def during_run():
+                try:
+                    ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(HERE / "table")
+                except ssl.SSLError:  # OpenSSL has found no certificate in it
+                    pass""")
+        self.assert_depends_on("table")
+
+    def test_a_missing_file_that_a_library_opens_during_the_import(self):
+        self.define('ctypes.CDLL(None).fopen(bytes(HERE / "table"), b"r")')
+        self.assert_depends_on("table")
+
+    def test_a_file_that_compiled_code_of_an_application_opens_by_its_real_path(self):
+        self.define(f'ctypes.CDLL(None).open({bytes(self.write("data/table", "1"))}, 0)', APPLICATION)
+        self.assert_depends_on("data/table")
+
+    def test_a_file_that_compiled_code_changes_is_no_input(self):
+        self.define("""
+            def during_run():
+                libc = ctypes.CDLL(None)
+                assert libc.write(libc.open(bytes(HERE / "log"), os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600), b"run", 3) == 3""")
+        self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
+
+
+def rewrite(folder):
+    (folder / "file").write_text("new")
+
+
+def add_file(folder):
+    (folder / "new").touch()
+
+
+def make_executable(folder):
+    (folder / "file").chmod(0o755)
+
+
+def set_time(folder):
+    os.utime(folder / "file", (1, 1))
+
+
+def redirect_link(folder):
+    (folder / "link").unlink()
+    (folder / "link").symlink_to("twin")
+
+
+# Each case has the code that uses the folder `data`, and a change of that folder after which it gets another answer.
+QUERIES = {
+    "access": ("os.access(data / 'file', os.X_OK)", make_executable),
+    "mode": ("os.stat(data / 'file').st_mode", make_executable),
+    "which": ("shutil.which('file', path=data)", make_executable),
+    "readlink": ("os.readlink(data / 'link')", redirect_link),
+    "realpath": ("os.path.realpath(data / 'link')", redirect_link),
+    "listed_descriptor": ("os.listdir(os.open(data, os.O_RDONLY))", add_file),
+    "opened_in_descriptor": ("os.open('file', os.O_RDONLY, dir_fd=os.open(data, os.O_RDONLY))", rewrite),
+}
+TIMES = {
+    "time": ("os.path.getmtime(data / 'file')", set_time),
+    "time_of_descriptor": ("os.fstat(os.open(data / 'file', os.O_RDONLY)).st_mtime", set_time),
+}
+CHANGES = {
+    "appended": ("open(data / 'file', 'a').write('more'), (data / 'file').read_text()", rewrite),
+    "renamed": ("(data / 'file').rename(data / 'new').read_text()", rewrite),
+    "renamed_folder": ("(data.rename(data.with_name('moved')) / 'file').read_text()", rewrite),
+    "own_link": ("os.symlink(data / 'file', 'link'), open('link').read()", rewrite),
+    "listed_link": ("os.symlink(data, 'link'), os.listdir('link')", add_file),
+    "exclusive": ("open(data / 'new', 'x')", add_file),
+    "mkdir": ("os.mkdir(data / 'new')", add_file),
+    "remove": ("os.remove(data / 'file')", lambda folder: (folder / "file").unlink()),
+    "rmdir": ("os.rmdir(data / 'empty')", lambda folder: add_file(folder / "empty")),
+    "missing_folder": ("open(data / 'empty/new', 'w')", lambda folder: (folder / "empty").rmdir()),
+}
+ASKER = """\
+import contextlib, os, pathlib, shutil, sys
+import conclave
+
+
+def use(folder):
+    data = pathlib.Path(__file__).parent / folder
+    with contextlib.suppress(OSError):
+        eval(CASES[data.name])
+"""
+ASKING_PROTOCOL = """
+@conclave.protocol("asker")
+class Asker(conclave.Agent):
+    arguments: list[str] = conclave.option([], "the folder")
+
+    def on_start(self):
+        use(self.arguments[0])
+"""
+
+
+class EachUseOfAPath(CliTest):
+    runs_done = PythonInputs.runs_done
+
+    def assert_all_are_repeated(self, cases, folder, component="python_application"):
+        """Each case is a point with its own data below `folder`, which is absolute or relative to the code."""
+        data = self.folder / "project" / folder
+        for name in cases:
+            (data / name / "empty").mkdir(parents=True)
+            (data / name / "link").symlink_to("file")
+            for file in ("file", "twin"):
+                (data / name / file).write_text("old")
+
+        code = ASKER + f"CASES = { {name: use for name, (use, _) in cases.items()} }\n"
+        if component == "asker":
+            self.write("project/main.py", code + ASKING_PROTOCOL)
+            scenario = "python: [project/main.py], agents: [{ group: a, stack: [asker] }]"
+        else:
+            self.write("project/main.py", code + "use(sys.argv[1])")
+            scenario = APPLICATION.replace("code_a.py", "main.py, source: project")
+        designs = "".join(f"  {name}: {{ agents.a.{component}.arguments: ['{folder}/{name}'] }}\n" for name in cases)
+        self.write("sweep.yaml", f"scenario: {{ {scenario}, stop_at: 1s }}\nrepetitions: 1\ndesigns:\n{designs}")
+
+        self.assertEqual(len(cases), self.runs_done())
+        (data / "unrelated.txt").touch()
+        self.assertEqual(0, self.runs_done())
+        for name, (_, change) in cases.items():
+            change(data / name)
+        self.assertEqual(len(cases), self.runs_done())
+
+    def test_an_application_with_absolute_paths(self):
+        self.assert_all_are_repeated(QUERIES | TIMES | CHANGES, self.folder / "data")
+
+    def test_an_application_within_its_project(self):
+        self.assert_all_are_repeated(QUERIES | CHANGES, "data")
+
+    def test_a_protocol(self):
+        self.assert_all_are_repeated(QUERIES | TIMES, self.folder / "data", "asker")
 
 
 if __name__ == "__main__":

@@ -26,8 +26,8 @@ def note_reads_through(mirror: Mirror) -> None:
 
 
 def _note_used_entry(mirror: Mirror, path: str) -> None:
-    if mirror.is_copy(path):
-        _reads.note_read(path.removeprefix(mirror.top))
+    if mirror.is_copy(path) or mirror.is_copy(mirror.first_path_of(path)):
+        mirror.ask(_reads.Question.CONTENT, path)
     elif real := real_entry_of(path):
         _note_all_below(real)
 

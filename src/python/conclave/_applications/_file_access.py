@@ -14,6 +14,7 @@ from typing import Any, Callable
 from .._interpreter import _confinement, _open_files
 from .._interpreter._imports import finder
 from .._interpreter._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
+from .._interpreter._reads import Question
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
 from ._database_snapshots import LOG_SUFFIXES
@@ -51,6 +52,13 @@ def _operation_of_open(path: str, flags: int) -> str | None:
         return "create" if flags & os.O_CREAT and os.path.isdir(os.path.dirname(path)) else None
     empties = flags & os.O_TRUNC and not flags & os.O_EXCL and os.path.isfile(path) and os.path.getsize(path)
     return "truncate" if empties else None
+
+
+def _question_of_open(flags: int) -> Question:
+    """A file that is only extended still shows its size, as the position of the descriptor."""
+    if flags & (os.O_TRUNC | os.O_EXCL):
+        return Question.PERMISSIONS
+    return Question.SIZE if flags & os.O_WRONLY else Question.CONTENT
 
 
 def _has_write_ahead_log(database: str) -> bool:
@@ -99,7 +107,7 @@ class FileAccess:
                     self._note_unsynced(event, paths, arguments)
             elif event in _LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
-                    self.mirror.fill(self.mirror.resolve(path))
+                    self.mirror.fill(self.mirror.resolve(path, question=Question.TYPE))
             elif event == "sqlite3.connect":
                 self._prepare_database(arguments[0])
             elif not isinstance(arguments[0], int):
@@ -107,11 +115,9 @@ class FileAccess:
 
     def _prepare_open(self, path: str, flags: int) -> None:
         if is_private(path):
-            resolved = self.mirror.resolve(path)
+            resolved = self.mirror.resolve(path, question=_question_of_open(flags))
             if not flags & (os.O_WRONLY | os.O_TRUNC):
                 self.mirror.prepare_read(resolved)
-                if resolved not in self.mirror.changed:
-                    self.mirror.note_links_in(path, resolved)
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
 
@@ -159,14 +165,19 @@ class FileAccess:
             self.mirror.copy_file(resolved)
         if not real_entry_of(resolved):
             for suffix in LOG_SUFFIXES:
-                self.mirror.copy_file(self.mirror.resolve(resolved + suffix))
+                question = None if suffix == "-shm" else Question.CONTENT  # the shared memory holds no data
+                self.mirror.copy_file(self.mirror.resolve(resolved + suffix, question=question))
 
     def _prepare_change(self, path: str, change: Change) -> str:
         """Returns the resolved path."""
         if not path or (not is_private(path) and holds_no_data(os.path.normpath(path))):
             return ""
 
-        path = self.mirror.resolve(path, change.follows)
+        if is_stamping():
+            path = self.mirror.resolve(path, change.follows)
+        else:
+            path = self.mirror.resolve(path, change.follows, change.question)
+            self.mirror.ask(Question.TYPE, os.path.dirname(path))
         if not holds_no_data(path):
             finder.note_effect()
 

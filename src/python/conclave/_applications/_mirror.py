@@ -8,6 +8,8 @@ would be simpler, but needs namespaces, which many machines forbid.
 The first SMALL_FILES_MAX entries, up to SMALL_BYTES_MAX in total, are copied at the start. Any other file is copied when Python
 code opens it, and one above SMALL_BYTES_MAX only if it is opened for writing.
 
+resolve() also records what the program asks about the real entry behind a path, so that a sweep knows when a run is outdated.
+
 Every method that touches files requires _open_files.copying().
 """
 
@@ -18,7 +20,8 @@ import shutil
 import stat
 from typing import Callable
 
-from .._interpreter import _open_files, _reads
+from .._interpreter import _open_files
+from .._interpreter._reads import Question
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
@@ -126,10 +129,11 @@ class Mirror:
                     bytes_left -= size
                     self.copy_file(os.path.join(copy, name))
 
-    def resolve(self, path: str, follows: bool = True) -> str:
+    def resolve(self, path: str, follows: bool = True, question: Question | None = None) -> str:
         """Like os.path.realpath() for an absolute path, but the result can be the stub of a file.
 
-        Without `follows`, a link at the end of the path is not followed.
+        Without `follows`, a link at the end of the path is not followed. The `question` is what the program learns about the
+        entry, and it also depends on each link along the path.
         """
         done = self.top if path.startswith(self.top + os.sep) else ""
         names, links = path.removeprefix(done).split(os.sep)[::-1], 0
@@ -149,10 +153,22 @@ class Mirror:
                 if os.path.isdir(real):
                     self._replace_by_folder(entry, real)
             elif target and (names or follows) and links < LINKS_MAX:
+                if question is not None:
+                    self.ask(Question.TYPE, entry)
                 names += target.split(os.sep)[::-1]
                 entry, links = "" if os.path.isabs(target) else done, links + 1
             done = entry
+
+        if question is not None:
+            self.ask(question, done or os.sep)
         return done or os.sep
+
+    def ask(self, question: Question, path: str) -> None:
+        """Records a question about the real entry from which a resolved path stems, even if the program has changed it since."""
+        first = self.first_path_of(path)
+        if question == Question.STATUS and first.startswith(self.top):  # the times of a copy are simulated
+            question = Question.SIZE
+        _open_files.ask_about_original(question, first + os.sep if first == self.top else first)
 
     def copy_file(self, path: str) -> None:
         """Has no effect unless the resolved path is a stub. If it raises OSError, the stub remains."""
@@ -176,24 +192,17 @@ class Mirror:
 
     def first_path_of(self, path: str) -> str:
         """The path of an entry before it, or a folder above it, was renamed or linked."""
-        above = path
+        above = path if self._first_paths else ""
         while above and above not in self._first_paths:
             above = above.rpartition(os.sep)[0]
         return self._first_paths[above] + path.removeprefix(above) if above else path
 
     def prepare_read(self, path: str) -> None:
-        """Records the real file as an input. A small one is copied, so that its locks are the agent's own."""
+        """Lists the real file for the result folder. A small one is copied, so that its locks are the agent's own."""
         if (real := real_entry_of(path)) and (os.path.getsize(real) <= SMALL_BYTES_MAX or not self.is_guarded):
             self.copy_file(path)
         if path not in self.changed:
             _open_files.note_use(real or self._originals.get(path))
-            if path.startswith(self.top + os.sep):  # also if there is no such file yet
-                _reads.note_read(real or path.removeprefix(self.top))
-
-    def note_links_in(self, path: str, resolved: str) -> None:
-        """Records the path by which a file is read too, because a link in it can later lead to another file."""
-        if path != resolved and path.startswith(self.top + os.sep):
-            _reads.note_read(os.path.normpath(path.removeprefix(self.top)))
 
     def _replace_by_folder(self, stub: str, real: str) -> None:
         with keeping_times(os.path.dirname(stub)):

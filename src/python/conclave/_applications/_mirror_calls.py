@@ -7,9 +7,11 @@ import pathlib
 import posix
 from typing import Any, Callable
 
-from .._interpreter import _open_files
+from .._interpreter import _open_files, _reads
 from .._interpreter._imports import after_import
 from .._interpreter._path_changes import absolute
+from .._interpreter._read_hooks import question_of_caller
+from .._interpreter._reads import Question
 from .._stdlib._determinism import START_OF_RUN
 from ._file_access import is_private
 from ._stubs import real_entry_of
@@ -18,9 +20,9 @@ _TIMES = ("st_atime", "st_mtime")  # _stdlib/_file_times.py needs the real st_ct
 
 
 def install() -> None:
-    _wrap(os, "stat", _stat, True)
-    _wrap(posix, "stat", _stat, True)  # for importlib
-    _wrap(os, "lstat", _stat, False)
+    _wrap(os, "stat", _stat, Question.STATUS, True)
+    _wrap(posix, "stat", _stat, None, True)  # for importlib, whose modules are recorded when they are loaded or missed
+    _wrap(os, "lstat", _stat, Question.STATUS, False)
     _wrap(os, "access", _look_up)
     _wrap(os, "open", _open)
     _wrap(os, "scandir", _scandir)
@@ -51,25 +53,36 @@ def _wrap(module: Any, name: str, wrapper: Callable[..., Any], *arguments: objec
         setattr(accessor, name, unbound)
 
 
-def _real_file(path: Any, folder: int | None, follows: bool) -> str:
-    """Prepares the path. The result is empty unless it leads to a stub."""
-    if isinstance(path, int) or not is_private(name := absolute(path, folder)):
-        return ""
+def _private_path(path: Any, folder: int | None) -> str:
+    """The absolute path, or an empty text unless it lies in the folder of an application."""
+    name = "" if isinstance(path, int) else absolute(path, folder)
+    return name if is_private(name) else ""
+
+
+def _real_file(path: str, follows: bool, most: Question | None) -> str:
+    """Prepares a private path, and records the caller's question. The result is empty unless the path leads to a stub."""
+    question = None if most is None or _reads.is_paused else question_of_caller(most)
     with _open_files.copying():
-        return real_entry_of(_open_files.application.mirror.resolve(name, follows))
+        return real_entry_of(_open_files.application.mirror.resolve(path, follows, question))
 
 
-def _stat(original: Callable[..., Any], follows: bool, path: Any, **options: Any) -> Any:
+def _stat(original: Callable[..., Any], most: Question | None, follows: bool, path: Any, **options: Any) -> Any:
     """A stub has the times that its copy would have."""
-    if not (real := _real_file(path, options.get("dir_fd"), options.get("follow_symlinks", follows))):
+    if not (name := _private_path(path, options.get("dir_fd"))):
         return original(path, **options)
-    values, named = original(real).__reduce__()[1]
+
+    real = _real_file(name, options.get("follow_symlinks", follows), most)
+    with _reads.paused():
+        if not real:
+            return original(path, **options)
+        values, named = original(real).__reduce__()[1]
     named |= {name: float(START_OF_RUN) for name in _TIMES} | {f"{name}_ns": int(START_OF_RUN) * 10**9 for name in _TIMES}
     return os.stat_result((*values[:-3], int(START_OF_RUN), int(START_OF_RUN), values[-1]), named)
 
 
 def _look_up(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:
-    return original(_real_file(path, options.get("dir_fd"), follows=True) or path, *arguments, **options)
+    name = _private_path(path, options.get("dir_fd"))
+    return original((name and _real_file(name, True, Question.PERMISSIONS)) or path, *arguments, **options)
 
 
 def _open(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:

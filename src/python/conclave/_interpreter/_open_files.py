@@ -7,6 +7,8 @@ from typing import Any, Iterator
 
 from . import _carried_files, _cleanup, _descriptors, _reads
 from ._imports import is_installed
+from ._path_changes import absolute
+from ._reads import Question
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
 MIRROR_NAME = "files"  # within the folder of an application
@@ -37,6 +39,22 @@ def with_real_paths(text: str) -> str:
     return re.sub(rf"{re.escape(private_folder)}\d+/{MIRROR_NAME}(?=/)", "", text)
 
 
+def ask(question: Question, path: str, follows: bool = True) -> None:
+    """Takes an absolute path as the code uses it, or an empty text. Only its mirror knows what an application's path stands for."""
+    if application and path.startswith(private_folder):
+        with copying():
+            application.mirror.resolve(path, follows, question)
+    elif path:
+        ask_about_original(question, os.path.normpath(path))
+
+
+def ask_about_original(question: Question, path: str) -> None:
+    """A copy has the answer of its original, and any other file in the folder of an application has no original."""
+    real = with_real_paths(path)
+    if not (real + os.sep).startswith(private_folder):
+        _reads.ask(question, real)
+
+
 def note_open(path: object, mode: object, flags: int) -> None:
     """Takes the arguments of the audit event `open`. An import counts as a read of its source, not of its cache."""
     global _any_opened
@@ -53,7 +71,7 @@ def note_open(path: object, mode: object, flags: int) -> None:
             raise _cleanup.refusal()
         if writes:
             _descriptors.note_open(name)
-        _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), writes=writes)
+        note_data(name, flags)
 
     if writes and name != os.devnull and not name.startswith(private_folder):
         _any_opened = True
@@ -73,7 +91,7 @@ def note_database(path: object) -> None:
     note_use(path)
     name, writes = database_file(path)
     if name:
-        _note_data(os.path.abspath(name), reads=True, writes=writes)
+        note_data(os.path.abspath(name), os.O_RDWR if writes else os.O_RDONLY)
 
 
 def note_module(path: str) -> None:
@@ -83,9 +101,7 @@ def note_module(path: str) -> None:
 
 
 def note_listing(path: object) -> None:
-    folder = with_real_paths(_absolute(os.curdir if path is None else path))
-    if folder and not (folder + os.sep).startswith(private_folder):
-        _reads.note_listing(folder)
+    ask(Question.LISTING, absolute(os.curdir if path is None else path))
 
 
 def note_scan(path: object) -> None:
@@ -93,7 +109,9 @@ def note_scan(path: object) -> None:
     note_listing(path)
 
 
-def _note_data(name: str, reads: bool, writes: bool) -> None:
+def note_data(name: str, flags: int) -> None:
+    """The code opens this absolute path with the flags of os.open()."""
+    reads, writes = not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), bool(flags & (os.O_WRONLY | os.O_RDWR))
     if not (name.startswith((private_folder, "/dev/", "/proc/")) or is_installed(name)):
         _carried_files.note_use(name, reads)
         _reads.note_open(name, reads, writes)
@@ -108,6 +126,11 @@ def note_use(path: Any, writes: bool = False) -> None:
         _is_input[name] = not writes and _is_input.get(name, True)
         if writes and os.path.isabs(path):
             _is_input.setdefault(os.path.dirname(name), True)
+
+
+def belongs_to_code(path: str) -> bool:
+    """Whether the code has opened this file only for reading, or an application has it in its folder."""
+    return _is_input.get(path, False) or path.startswith(private_folder)
 
 
 def inputs() -> list[str]:

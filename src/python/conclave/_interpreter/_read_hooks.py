@@ -10,6 +10,7 @@ from typing import Any, Callable, Iterable, Iterator, Sequence
 from .._native import PACKAGE
 from . import _open_files, _reads
 from ._imports import after_import
+from ._path_changes import absolute
 from ._reads import Question
 
 # These functions use only the type in a file's status.
@@ -20,9 +21,12 @@ _CHANGED_PATHS = {"mkdir": 1, "rmdir": 1, "remove": 1, "unlink": 1, "rename": 2,
 
 
 def install() -> None:
-    _observe("stat", _note_status)
-    _observe("lstat", _note_status)
-    _observe("access", functools.partial(_note_status, question=Question.TYPE))
+    _observe("stat", functools.partial(_note_status, Question.STATUS, True))
+    _observe("lstat", functools.partial(_note_status, Question.STATUS, False))
+    _observe("fstat", functools.partial(_note_status, Question.STATUS, True))
+    _observe("access", functools.partial(_note_status, Question.PERMISSIONS, True))
+    _observe("readlink", functools.partial(_note_status, Question.TYPE, False))
+    _observe("open", _note_open_in_folder)
     for name, count in _CHANGED_PATHS.items():
         _observe(name, functools.partial(_note_change, count))
 
@@ -56,23 +60,8 @@ def _observe(name: str, note: Callable[..., None]) -> None:
         setattr(accessor, name, observed)
 
 
-def _absolute(path: object, folder: int | None = None) -> str:
-    """The result is empty for a descriptor, and for an argument that the call itself will reject."""
-    try:
-        return os.path.abspath(os.path.join("" if folder is None else os.readlink(f"/proc/self/fd/{folder}"),
-                                            os.fsdecode(path)))  # type: ignore[arg-type]
-    except (OSError, TypeError):
-        return ""
-
-
-def _ask(question: Question, path: str) -> None:
-    """An application's copy has the answer of its original."""
-    real = _open_files.with_real_paths(path)
-    if real and not (real + os.sep).startswith(_open_files.private_folder):
-        _reads.ask(question, real)
-
-
-def _note_status(arguments: tuple[Any, ...], options: dict[str, Any], question: Question = Question.STATUS) -> None:
+def question_of_caller(question: Question) -> Question | None:
+    """The part of a file's status that the calling code uses. The result is None if the call is not the user's."""
     # The first frames are those of this package's stand-ins.
     frame: FrameType | None = sys._getframe()
     while frame and _reads.package_of(frame) == PACKAGE:
@@ -83,22 +72,39 @@ def _note_status(arguments: tuple[Any, ...], options: dict[str, Any], question: 
         frame = frame.f_back
 
     # A traceback checks the status of each source file, whose content is an input anyway.
-    if frame and _reads.package_of(frame) not in (PACKAGE, "linecache"):
-        if _open_files.application:  # the times of its files are simulated
-            question = min(question, Question.SIZE)
-        _ask(question, _absolute(arguments[0] if arguments else options.get("path"), options.get("dir_fd")))
+    return question if frame and _reads.package_of(frame) not in (PACKAGE, "linecache") else None
+
+
+def _note_status(most: Question, follows: bool, arguments: tuple[Any, ...], options: dict[str, Any]) -> None:
+    given = arguments[0] if arguments else options.get("path", options.get("fd"))
+    path = absolute(given, options.get("dir_fd"))
+
+    # An inherited descriptor, such as the standard output, belongs to the command.
+    if isinstance(given, int) and not _open_files.belongs_to_code(path):
+        return
+    if (question := question_of_caller(most)) is not None:
+        _open_files.ask(question, path, options.get("follow_symlinks", follows))
+
+
+def _note_open_in_folder(arguments: tuple[Any, ...], options: dict[str, Any]) -> None:
+    """The audit event lacks `dir_fd`."""
+    if options.get("dir_fd") is not None:
+        given = dict(zip(("path", "flags"), arguments)) | options
+        if (path := absolute(given.get("path"), given["dir_fd"])) and isinstance(given.get("flags"), int):
+            _open_files.note_data(os.path.normpath(path), given["flags"])
 
 
 def _note_change(count: int, arguments: tuple[Any, ...], options: dict[str, Any]) -> None:
     for given in arguments[:count]:
-        path = _absolute(given, options.get("dir_fd"))
+        path = absolute(given, options.get("dir_fd"))
         if path and not (path + os.sep).startswith(_open_files.private_folder):
-            _reads.note_write(path)
+            _reads.note_write(os.path.normpath(path))
 
 
 def _observe_entries() -> None:
     """`os.DirEntry` is a built-in class, so only the dictionary behind its attributes can be changed."""
-    gc.get_referents(vars(os.DirEntry))[0]["stat"] = functools.partialmethod(_Observed(os.DirEntry.stat, _note_status))
+    observed = _Observed(os.DirEntry.stat, functools.partial(_note_status, Question.STATUS, True))
+    gc.get_referents(vars(os.DirEntry))[0]["stat"] = functools.partialmethod(observed)
     getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()
 
 
@@ -177,6 +183,6 @@ class _MissingModules:
         if name.partition(".")[0] in sys.stdlib_module_names:
             return
         for folder in sys.path if path is None else path:
-            if base := _absolute(folder):
+            if base := absolute(folder or os.curdir):
                 for ending in ("", ".py"):
-                    _ask(Question.TYPE, os.path.join(base, name.rpartition(".")[2] + ending))
+                    _open_files.ask(Question.TYPE, os.path.join(base, name.rpartition(".")[2] + ending))

@@ -32,6 +32,7 @@ class Question(enum.IntEnum):
     PACKAGE = 5
     VARIABLE = 6
     ENVIRONMENT = 7
+    PERMISSIONS = 8
 
 
 @contextlib.contextmanager
@@ -49,20 +50,24 @@ def package_of(frame: types.FrameType) -> str:
     return str(frame.f_globals.get("__name__")).partition(".")[0]
 
 
-def _can_be_input(path: str) -> bool:
+def can_be_input(path: str) -> bool:
     is_versioned = path.startswith(_VERSIONED) and "-packages/" not in path.removeprefix(PACKAGE_FOLDER)
     return not (is_versioned or (path + os.sep).startswith(_NO_FILES) or "/__pycache__/" in path + os.sep or "\0" in path)
 
 
 def ask(question: Question, path: str) -> None:
-    """Takes the absolute path of a real file, which need not exist. Call it before the code gets its answer."""
-    if not is_paused:
+    """Takes the absolute path of a real file or folder, which need not exist. Call it before the code gets its answer."""
+    if is_paused:
+        return
+    if question == Question.LISTING:
+        _ask_for_entries(path)
+    else:
         _ask_once(question, path)
 
 
 @functools.lru_cache(maxsize=1 << 14)
 def _ask_once(question: Question, path: str) -> None:
-    if not _can_be_input(path):
+    if not can_be_input(path):
         return
 
     # A package has hundreds of modules, so one question covers each of its folders.
@@ -73,7 +78,10 @@ def _ask_once(question: Question, path: str) -> None:
 
 
 def note_write(path: str) -> None:
-    if _can_be_input(path):
+    """Whether the change succeeds depends on the entry and on its folder."""
+    if can_be_input(path):
+        ask(Question.TYPE, os.path.dirname(path))
+        ask(Question.TYPE, path)
         native.note_file_write(os.fsencode(path))
 
 
@@ -93,7 +101,7 @@ def note_import(path: str) -> None:
     native.note_import(os.fsencode(path))
 
 
-def note_listing(folder: str) -> None:
+def _ask_for_entries(folder: str) -> None:
     """An import lists each folder of its path, but uses only the module that it finds, or the metadata of packages."""
     frame: types.FrameType | None = sys._getframe()
     while frame and package_of(frame) in (PACKAGE, *PATH_MODULES):
@@ -101,9 +109,9 @@ def note_listing(folder: str) -> None:
     if not frame or frame.f_code.co_filename.startswith("<frozen importlib"):
         return
 
-    ask(Question.TYPE, folder)
+    _ask_once(Question.TYPE, folder)
     for pattern in ("*-info",) if package_of(frame) in ("importlib", "importlib_metadata") else patterns:
-        ask(Question.LISTING, os.path.join(folder, pattern))
+        _ask_once(Question.LISTING, os.path.join(folder, pattern))
 
 
 @functools.cache
