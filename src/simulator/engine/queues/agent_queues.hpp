@@ -22,6 +22,7 @@ struct CopyBundle {
   std::uint32_t all_copies = 0;              ///< The receivers of the whole message.
   std::uint32_t position = 0;                ///< The index in `to` of the next receiver.
   bool is_in_tags = false;                   ///< True if the tags of its pairs include its bytes.
+  bool is_cut = false;                       ///< True if an outage of the link has ended its body.
   FairLink::Tag tag = 0;                     ///< When its packets are due.
   Time began = kNever;                       ///< When its head left.
   Time through_slowest_link{};               ///< An estimate, which is set only for PeerQueues.
@@ -36,6 +37,7 @@ struct OutgoingLink {
   std::vector<PairTags> tags;    ///< The index is the priority.
   std::uint32_t transfers = 0;
   Time drained_at{};  ///< An estimate of when the messages in both lists will have left.
+  Time back_at{};     ///< The end of the latest outage whose bodies have been cut.
 
   bool has_unsent() const { return !written.empty() || !link.idle(); }
 };
@@ -56,6 +58,7 @@ struct IncomingBody {
   Duration delay{};  ///< This field and the next two are those of its Fate.
   Duration gap{};
   std::uint32_t duplicates = 0;
+  std::uint64_t bytes = 0;                    ///< The size of the whole message, which only its duplicates need.
   FairLink::BodyId body = FairLink::kNoBody;  ///< It is set only while the body is open.
   std::uint32_t outage = 0;                   ///< The value of Agent::outage at its beginning.
   std::optional<DropReason> lost{};
@@ -84,6 +87,11 @@ struct IncomingLink {
     bool is_transfer;
   };
 
+  struct UrgentBody {
+    std::uint64_t number = 0;
+    std::uint8_t priority = 0;
+  };
+
   Time due = kNever;
   Time busy_from{};  ///< The link has been busy from this time up to its clock.
   Fifo<Passing> passing;
@@ -91,8 +99,12 @@ struct IncomingLink {
   SlotMap<1, FairLink::Tag> tags;    ///< The key is the sender.
   SlotList<IncomingPacket> waiting;  ///< The items of the link's packets.
   FairLink link;
+  SlotMap<1, UrgentBody> urgent;  ///< The latest body with a priority that each sender has begun or continued.
 
-  static Bodies::Key key_of(const CopyId& id) { return {id.number, index(id.from)}; }
+  static Bodies::Key key_of(const CopyId& id) {
+    constexpr int kCopyBits = 8;
+    return {id.number << kCopyBits | id.copy, index(id.from)};
+  }
 };
 
 struct AgentQueues {

@@ -30,6 +30,7 @@ IncomingLink& QueuedTransport::open_downlink(Agent& to, Time at) {
   if (begins != link.clock()) downlink.busy_from = begins;
   link.restart(begins, simulation_.network.downlink_rate(simulation_.topology, to), {}, can_fail);
   downlink.tags.clear();
+  if (!downlink.urgent.empty()) downlink.urgent.clear();
   return downlink;
 }
 
@@ -41,17 +42,42 @@ void QueuedTransport::note_busy_period(Agent& to) {
     to.downlink.occupy(from, downlink.link.clock() - from, now_ - presence_max(simulation_.network, to));
 }
 
-/// `slot` is that of the IncomingBody.
-void QueuedTransport::begin_body(Agent& to, const MessagePart& head, std::uint32_t slot) {
+/// Returns the tag from which a body may begin or continue. A pair has one share, so the body waits for the messages
+/// that have come. An open body of a higher priority is among them, because its last packet can come in the same
+/// instant.
+FairLink::Tag QueuedTransport::claim_turn_of_pair(IncomingLink& downlink, const WholeMessage& message) const {
+  if (message.is_transfer) return 0;
+  const AgentId from = message.id.from;
+  const FairLink::Tag* of_pair = downlink.tags.find({index(from)});
+  FairLink::Tag tag = of_pair ? *of_pair : 0;
+  if (links_.highest_priority() == 0) return tag;
+
+  const IncomingLink::UrgentBody* urgent = downlink.urgent.find({index(from)});
+  if (urgent && urgent->priority > message.priority) {
+    const IncomingBody* ahead = downlink.bodies.find(IncomingLink::key_of({from, 0, urgent->number}));
+    if (ahead && ahead->body != FairLink::kNoBody) tag = std::max(tag, downlink.link.end_of(ahead->body));
+  }
+  if (message.priority > 0) downlink.urgent[{index(from)}] = {message.id.number, message.priority};
+  return tag;
+}
+
+/// `lasts` is the time until its last bit is expected, and `slot` is that of the IncomingBody.
+void QueuedTransport::begin_body(Agent& to, const WholeMessage& message, Duration lasts, std::uint32_t slot) {
   IncomingLink& downlink = open_downlink(to, now_);
-  const WholeMessage& message = head.message;
-  const FairLink::Tag* tag = message.is_transfer ? nullptr : downlink.tags.find({index(message.id.from)});
+  const FairLink::Tag after = claim_turn_of_pair(downlink, message);
 
   IncomingBody& incoming = downlink.bodies.at_slot(slot);
-  incoming.body =
-      downlink.link.begin({tag ? *tag : 0, message.bytes, std::min(now_ + head.lasts, kFarFuture), 1, slot});
+  incoming.body = downlink.link.begin({after, message.bytes, std::min(now_ + lasts, kFarFuture), 1, slot});
   incoming.began = now_;
   incoming.outage = to.outage;
+  serve_downlink(to);
+}
+
+/// Only a priority can put another message of the pair before a body that has begun.
+void QueuedTransport::revise_body(Agent& to, const MessagePart& revision, FairLink::BodyId body) {
+  IncomingLink& downlink = open_downlink(to, now_);
+  const FairLink::Tag after = links_.highest_priority() > 0 ? claim_turn_of_pair(downlink, revision.message) : 0;
+  downlink.link.revise(body, std::min(now_ + revision.lasts, kFarFuture), revision.bytes_left, after);
   serve_downlink(to);
 }
 
@@ -77,6 +103,21 @@ void QueuedTransport::end_body(Agent& to, const PartArrival& last, IncomingBody&
   IncomingPacket packet{message.id, message.body,       bytes, now_, std::max(now_, begins + alone),
                         true,       message.is_transfer};
   driver_.arrive_at(add_incoming(to, std::move(packet), after, first_bit), to, {message.id, message.body});
+}
+
+/// Puts the duplicate of a large message on the link. All its bytes are there.
+void QueuedTransport::repeat_body(Agent& to, const LinkParcel& duplicate) {
+  const Carried message{duplicate.id, duplicate.body};
+  if (!to.running) return driver_.hand_over(to, message, DropReason::host_off);
+
+  IncomingLink& downlink = queues_of(to).incoming;
+  const std::uint32_t slot = downlink.bodies.insert(IncomingLink::key_of(duplicate.id)).first;
+  begin_body(to, {duplicate.id, duplicate.body, duplicate.bytes}, {}, slot);
+
+  const FairLink::BodyId body = std::exchange(downlink.bodies.at_slot(slot).body, FairLink::kNoBody);
+  const FairLink::Tag after = open_downlink(to, now_).link.close(body, 1);
+  IncomingPacket packet{duplicate.id, duplicate.body, kPacketBytes, now_, now_ + duplicate.alone, true};
+  driver_.arrive_at(add_incoming(to, std::move(packet), after, now_), to, message);
 }
 
 /// Forgets a message that is lost or cancelled, and takes it off the link.
@@ -173,10 +214,17 @@ Time QueuedTransport::pass_own_link(Agent& to, IncomingPacket&& packet, std::opt
   const OutageSchedule& outages = simulation_.topology.outages;
   std::optional<DropReason> lost;
   if (!packet.is_transfer && off_during(outages.downlinks, to.host, whole.began, through)) lost = DropReason::link_off;
-  if (whole.duplicates > 0 && !lost && !off_during(outages.hosts, to.host, now_, through))
-    post_duplicates(
-        {.id = packet.id, .body = packet.body, .to = to.id, .left = through, .stage = LinkParcel::Stage::through},
-        whole.duplicates, whole.gap);
+  if (whole.duplicates > 0 && !lost && !off_during(outages.hosts, to.host, now_, through)) {
+    const Duration alone = simulation_.network.downlink_rate(simulation_.topology, to).crossing(whole.bytes, through);
+    const LinkParcel original{.id = packet.id,
+                              .body = packet.body,
+                              .to = to.id,
+                              .bytes = whole.bytes,
+                              .left = through,
+                              .alone = alone,
+                              .stage = LinkParcel::Stage::repeated};
+    post_duplicates(original, whole.duplicates, whole.gap, alone);
+  }
 
   if (first_bit && !lost && !packet.is_transfer && downlink.passing.empty()) return through;
   downlink.passing.push({through, packet.id, std::move(packet.body), lost, packet.is_transfer});
@@ -201,7 +249,8 @@ void QueuedTransport::serve_downlink(Agent& to) {
   to.receives_bodies = !link.idle() || !downlink.passing.empty();
 
   if (!downlink.passing.empty()) due = std::min(due, downlink.passing.front().through);
-  if (!downlink.waiting.empty()) due = std::min(due, end_of_link_outage(to, now_));
+  if (!downlink.waiting.empty())
+    due = std::min(due, end_of_outage(simulation_.topology.outages.downlinks, to.host, now_));
   if (due >= downlink.due) return;
   downlink.due = due;
   driver_.remind(queue_entry(QueueEvent::receiving, due, to.id));
@@ -219,15 +268,9 @@ void QueuedTransport::on_receiving(Agent& to) {
   }
   now_ = now;
   if (to.receives_bodies) serve_downlink(to);
-  if (!downlink.waiting.empty() && end_of_link_outage(to, now - Duration(1)) == now) drop_cut_bodies(to);
-}
-
-/// When the next outage of an agent's link ends after this time, or kNever.
-Time QueuedTransport::end_of_link_outage(const Agent& to, Time after) const {
-  const auto& downlinks = simulation_.topology.outages.downlinks;
-  const auto outages = downlinks.find(to.host);
-  const Outage* next = outages == downlinks.end() ? nullptr : first_ending_after(outages->second, after);
-  return next ? next->until : kNever;
+  if (!downlink.waiting.empty() &&
+      end_of_outage(simulation_.topology.outages.downlinks, to.host, now - Duration(1)) == now)
+    drop_cut_bodies(to);
 }
 
 /// Drops the messages that have wholly arrived, and that the link was carrying in the outage that ends now. The later

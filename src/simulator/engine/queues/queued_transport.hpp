@@ -142,7 +142,8 @@ class QueuedTransport {
   Recipients next_receivers(const Agent& from, CopyBundle& bundle) const;
   bool send_due_packets(Agent& from, std::uint32_t slot);
   void send_last_packets(Agent& from, const CopyBundle& bundle, const Recipients& to, std::uint32_t copies);
-  std::vector<CopyBundle> take_bundles(Agent& from, const std::function<bool(const WholeMessage&)>& is_taken);
+  std::vector<CopyBundle> take_bundles(Agent& from, const std::function<bool(const CopyBundle&)>& is_taken);
+  void cut_bundles(Agent& from);
   void report_unsent(LinkParcel&& rest, const std::optional<FaultSources>& crash);
   void lose_bundle(Agent& from, const CopyBundle& bundle, const std::optional<FaultSources>& crash);
   void drop_unsent(Agent& from, std::uint64_t messages, const std::optional<FaultSources>& crash);
@@ -151,7 +152,7 @@ class QueuedTransport {
   void on_parcel(Agent& to, LinkParcel&& parcel);
   void on_packet(Agent& to, LinkParcel&& packet);
   LinkRuling rule_on(const Record& message, const CopyId& id, AgentId to, TimeWindow leaving) const;
-  void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap);
+  void post_duplicates(const LinkParcel& original, std::uint32_t duplicates, Duration gap, Duration head_start = {});
   std::optional<DropReason> outage_on_route(const Agent& to, const CopyId& id, TimeWindow leaving,
                                             Duration delay) const;
   std::optional<DropReason> loss_by_distance(const RadioCopy* radio, AgentId to, TimeWindow leaving) const;
@@ -166,16 +167,18 @@ class QueuedTransport {
   // queued_downlink.cpp
   IncomingLink& open_downlink(Agent& to, Time at);
   void note_busy_period(Agent& to);
-  void begin_body(Agent& to, const MessagePart& head, std::uint32_t slot);
+  FairLink::Tag claim_turn_of_pair(IncomingLink& downlink, const WholeMessage& message) const;
+  void begin_body(Agent& to, const WholeMessage& message, Duration lasts, std::uint32_t slot);
+  void revise_body(Agent& to, const MessagePart& revision, FairLink::BodyId body);
   void cut_body(Agent& to, IncomingBody& incoming, DropReason reason);
   void end_body(Agent& to, const PartArrival& last, IncomingBody& incoming);
+  void repeat_body(Agent& to, const LinkParcel& duplicate);
   void withdraw_body(Agent& to, const CopyId& id);
   Time add_incoming(Agent& to, IncomingPacket&& packet, FairLink::Tag after, Time first_bit);
   Duration take_idle_time(Agent& to, std::uint64_t bytes, Time first_bit);
   Time pass_own_link(Agent& to, IncomingPacket&& packet, std::optional<Time> first_bit);
   void serve_downlink(Agent& to);
   void on_receiving(Agent& to);
-  Time end_of_link_outage(const Agent& to, Time after) const;
   void drop_cut_bodies(Agent& to);
   void drop_waiting(Agent& to, const IncomingPacket& packet, DropReason reason);
   void drop_incoming(Agent& to);
