@@ -4,7 +4,6 @@ Compiled code reads a real file through its stub, and the guard of the process r
 stub only names its file, and leads nowhere.
 """
 
-import contextlib
 import os
 import posix
 
@@ -19,13 +18,16 @@ def make_stub(path: str, real: str, leads_to_file: bool) -> None:
 
 def target_of(path: str) -> str:
     """Empty unless the path is a link."""
-    with contextlib.suppress(OSError, ValueError):
+    try:
         return posix.readlink(path)
-    return ""
+    except (OSError, ValueError):
+        return ""
 
 
 def real_entry_in(target: str) -> str:
     """Empty unless it is the target of a stub."""
+    if not target:
+        return ""
     return next((target.removeprefix(mark) for mark in (_LEADING_MARK, _DEAD_MARK) if target.startswith(mark)), "")
 
 

@@ -1,9 +1,10 @@
 """The files that Python code opens. The interpreter is never finalised, so nothing else saves those that are left open."""
 
 import contextlib
+import functools
 import os
 import sys
-from typing import Any, Iterator
+from typing import Any, Callable, Iterator
 
 from . import _carried_files, _cleanup, _descriptors, _reads
 from ._imports import is_installed
@@ -33,10 +34,15 @@ def copying() -> Iterator[None]:
 
 def with_real_paths(text: str) -> str:
     """Replaces the paths in the mirrors of applications by those of the user's own files."""
-    if not os.path.basename(private_folder[:-1]) or private_folder not in text:
+    if private_folder not in text or not os.path.basename(private_folder[:-1]):
         return text
-    import re
-    return re.sub(rf"{re.escape(private_folder)}\d+/{MIRROR_NAME}(?=/)", "", text)
+    return _remover_of_mirrors(private_folder)(text)
+
+
+@functools.lru_cache(maxsize=1)
+def _remover_of_mirrors(folder: str) -> Callable[[str], str]:
+    import re  # only here, because it is slow to import
+    return functools.partial(re.compile(rf"{re.escape(folder)}\d+/{MIRROR_NAME}(?=/)").sub, "")
 
 
 def ask(question: Question, path: str, follows: bool = True) -> None:
