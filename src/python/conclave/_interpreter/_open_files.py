@@ -15,7 +15,8 @@ _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
 MIRROR_NAME = "files"  # within the folder of an application
 private_folder = "//"  # holds the folders of applications; no path begins with the default
 application: Any = None  # the FileAccess of the process that is running
-application_events: frozenset[str] = frozenset()  # the audit events that it takes
+file_guard: Any = None  # the FileAccess that protects the real files from that process, or from the import of a package
+guarded_events: frozenset[str] = frozenset()  # the audit events that it takes
 is_copying = False
 _any_opened = False
 _is_input: dict[str, bool] = {}  # by absolute path: the file was read and never written, or the folder must exist
@@ -47,9 +48,9 @@ def _remover_of_mirrors(folder: str) -> Callable[[str], str]:
 
 def ask(question: Question, path: str, follows: bool = True) -> None:
     """Takes an absolute path as the code uses it, or an empty text. Only its mirror knows what an application's path stands for."""
-    if application and path.startswith(private_folder):
+    if file_guard and path.startswith(private_folder):
         with copying():
-            application.mirror.resolve(path, follows, question)
+            file_guard.mirror.resolve(path, follows, question)
     elif path:
         ask_about_original(question, os.path.normpath(path))
 
