@@ -316,7 +316,8 @@ class EachUseOfAPath(CliTest):
             self.write("project/main.py", code + "use(sys.argv[1])")
             scenario = APPLICATION.replace("code_a.py", "main.py, source: project")
         designs = "".join(f"  {name}: {{ agents.a.{component}.arguments: ['{folder}/{name}'] }}\n" for name in cases)
-        self.write("sweep.yaml", f"scenario: {{ {scenario}, stop_at: 1s }}\nrepetitions: 1\nmetrics: [verdict]\ndesigns:\n{designs}")
+        self.write("sweep.yaml",
+                   f"scenario: {{ {scenario}, stop_at: 1s }}\nrepetitions: 1\nmetrics: [verdict]\ndesigns:\n{designs}")
 
         self.assertEqual(len(cases), self.runs_done())
         (data / "unrelated.txt").touch()
