@@ -127,6 +127,14 @@ class PowerFailures(ApplicationTest):
         self.application(program(body), more=f"faults: {json.dumps([stop(keeps=0)])}")
         self.assertIn("O_DSYNC", self.expect(USAGE, self.conclave("run", "run.yaml")).stderr)
 
+    def test_a_run_is_refused_if_compiled_code_syncs_through_the_flags_of_a_write(self):
+        self.application(program("""
+            data = ctypes.create_string_buffer(b"1")
+            vector = (ctypes.c_size_t * 2)(ctypes.addressof(data), 1)
+            ctypes.CDLL(None).pwritev2(os.open("a", os.O_WRONLY | os.O_CREAT), vector, 1, ctypes.c_long(0), os.RWF_DSYNC)
+            """), more=f"faults: {json.dumps([stop(keeps=0)])}")
+        self.assertIn("O_DSYNC", self.expect(USAGE, self.conclave("run", "run.yaml")).stderr)
+
     def test_sqlite_loses_the_commits_that_it_has_not_synced(self):
         cases = {"synchronous = OFF;": [0], "journal_mode = WAL;": [0, 1, 2], "synchronous = NORMAL;": [0, 1, 2],
                  "journal_mode = WAL; PRAGMA synchronous = NORMAL;": [0, 1]}
