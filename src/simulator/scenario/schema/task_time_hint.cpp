@@ -53,7 +53,8 @@ std::optional<std::set<ComputeSpeed>> speeds_of_workers(const Value& document, c
   if (const Value* groups = document.find("agents"))
     for (const Value& group : groups->items) {
       const Value* own = group.find("host_speed");
-      (group.find("workload") ? of_clients : of_workers).insert(own ? std::optional(own->text) : std::nullopt);
+      auto& speeds = group.find("workload") ? of_clients : of_workers;
+      speeds.insert(own ? std::optional(own->text) : std::nullopt);
     }
 
   const auto& written = of_workers.empty() ? of_clients : of_workers;
