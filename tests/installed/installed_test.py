@@ -170,7 +170,7 @@ class Installed(Prefix):
         project = self.home / "api"
         shutil.copytree(pathlib.Path(SOURCE, "tests/installed/api"), project)
         build(project, self.prefix)
-        self.assertRegex(call(project / "build/api_test", cwd=self.home), r"test cases: +6 \| +6 passed")
+        self.assertRegex(call(project / "build/api_test", cwd=self.home), r"test cases: +7 \| +7 passed")
         symbols = call("nm", "--defined-only", "--demangle", self.prefix / "lib/libconclave.a", cwd=self.home)
         self.assertNotRegex(symbols, r"(?m) (main|operator new\(unsigned long\))$")
 

@@ -111,7 +111,8 @@ class Mine(Base):
                     assert len(installed.seen) <= 3
             """)
         self.expect(OK, self.conclave("explore", "mine.yaml", "--schedules", 5, "--jobs", 1, "--set", "executor=exact",
-                                      "--byzantine", 0, environment=self.environment))
+                                      "--byzantine", 0, "--set", "expect.warnings=[shared_variable]",
+                                      environment=self.environment))
 
     def test_draws_of_installed_modules_at_import_are_noted(self):
         draws = ("random.random()", "random.choice([1, 2])", "numpy.random.rand()", "(own := random.Random()).random()",
