@@ -7,7 +7,7 @@ import importlib
 import operator
 import os
 import sys
-from typing import Any, Iterable, Mapping, NamedTuple
+from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
 from ._components import _reached, _remote, _state_values
 from ._components._component import spend_watchers
@@ -52,11 +52,21 @@ def start() -> None:
     _machine.install()
     _cached_results.install()
     _imports.after_import("logging", _cleanup.patch_logging)
-    _imports.finder.run_import = _outside.run_import
+    _imports.finder.run_import = _run_import
     _imports.finder.after_imports = _shared_variables.watch_imported_packages
 
     _guards.start_watchdog()
     gc.freeze()  # a collection in a forked run would copy every page that holds these objects
+
+
+def _run_import(name: str, work: Callable[[], Any]) -> Any:
+    """Guards the real files while an installed module is imported, unless an application or an outer import already does."""
+    package = name.partition(".")[0]
+    if _open_files.file_guard or package == "greenlet" or not _imports.is_third_party(package):
+        return work()
+
+    from ._applications._import_sandbox import import_for_components  # Most scenarios never need it.
+    return import_for_components(name, work, may_change_files=_outside.allowed)
 
 
 def observe_libraries() -> None:

@@ -2,11 +2,10 @@
 
 import sys
 from types import FrameType
-from typing import Any, Callable
 
 from .._native import PACKAGE, native
-from . import _cleanup, _confinement, _open_files
-from ._imports import is_installed, is_third_party
+from . import _cleanup, _confinement
+from ._imports import is_installed
 from ._warnings import import_remarks
 
 allowed = False  # by the scenario
@@ -40,16 +39,6 @@ def require_access(action: str) -> None:
         raise PermissionError(refusal(action))
     import_remarks[f"`{_importing_module()}` has left the simulation during its import, as `python_outside_access` allows, "
                    "so the seed may not reproduce this run"] = "outside_access"
-
-
-def run_import(name: str, work: Callable[[], Any]) -> Any:
-    """Guards the real files while an installed module is imported, unless an application or an outer import already does."""
-    package = name.partition(".")[0]
-    if _open_files.file_guard or package == "greenlet" or not is_third_party(package):
-        return work()
-
-    from .._applications._import_sandbox import import_for_components  # Most scenarios never need it.
-    return import_for_components(name, work, may_change_files=allowed)
 
 
 def check_program() -> None:
