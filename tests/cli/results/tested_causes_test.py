@@ -86,7 +86,7 @@ class Causes(CliTest):
         self.assertIn("was down after a crash", " ".join(result["causes"]))
         console = self.console(scenario)
         self.assertIn("tested: `progress` fails without any fault too", console)
-        self.assertNotRegex(console, r"crash(?!ed agents)")  # the line `network` counts messages to them
+        self.assertNotRegex(console, r"(?<!unread after a )crash")  # The line `network` counts such messages.
         self.assertIn("fails without any fault; the scenario has none", self.console(scenario, "--set", "faults=[]"))
 
     def test_finds_two_among_more_faults_than_runs(self):
