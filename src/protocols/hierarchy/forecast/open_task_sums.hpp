@@ -24,7 +24,7 @@ class OpenTaskSums {
 
   /// The tasks of at least this priority, without those that are `assigned`.
   TaskTotals unassigned(std::uint32_t priority, const WorkSums& assigned) const;
-  /// What a task of this priority can overtake at a worker.
+  /// The work that a task of this priority can overtake at a worker.
   struct Overtaken {
     /// The part of the assigned work that has a lower priority.
     double share = 0;

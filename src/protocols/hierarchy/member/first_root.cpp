@@ -12,7 +12,7 @@ namespace conclave {
 
 namespace {
 
-/// What the scenario states about a member. Sampled abilities are not a part of it.
+/// The properties that the scenario states for a member. Sampled abilities are not among them.
 auto stated_profile(const MemberOptions& options, std::uint32_t rank) {
   ProfileSection stated;
   for (const ProfileSection& each : options.profiles)
@@ -22,7 +22,7 @@ auto stated_profile(const MemberOptions& options, std::uint32_t rank) {
   return std::tuple(stated.abilities, stated.capacity, stated.roles, memory ? memory->bytes : UINT64_MAX, stated.model);
 }
 
-/// What decides how fast a member can serve as the root: its links, and its time for an input.
+/// The properties that decide how fast a member can serve as the root: its links, and its time for an input.
 auto capacity_to_lead(const Deployment& deployment, AgentId member, AgentRange electors) {
   const AgentsEstimate own = deployment.estimate.of({member, 1});
 

@@ -52,7 +52,7 @@ struct BatchedBroadcast {
   }
 };
 
-/// What the link rules have decided about a packet or a head before the card of its receiver.
+/// The decision of the link rules about a packet or a head before the card of its receiver.
 struct LinkRuling {
   TimeWindow leaving;  ///< The times for which they have decided, on the sender's clock.
   Fate fate;

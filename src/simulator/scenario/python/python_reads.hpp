@@ -48,7 +48,7 @@ class PythonReads {
   std::map<Question, std::string> answers() const;
 
  private:
-  /// What is cheap to find out when a question is asked. A run outside a sweep never needs the answer.
+  /// The facts that are cheap to get when a question is asked. A run outside a sweep never needs the answer.
   struct Asked {
     std::string answer{};              ///< It is empty if it takes long to find.
     FileStamp stamp{};                 ///< The stamp shows whether a later answer is that of the code.

@@ -72,7 +72,7 @@ struct BidderResources {
   }
 };
 
-/// What a bidder pays for the core time of its tasks.
+/// The price that a bidder pays for the core time of its tasks.
 struct TimeCost {
   /// The price of its whole host for one hour.
   Millionths price = 0;
