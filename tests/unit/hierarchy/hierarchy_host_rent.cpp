@@ -19,5 +19,5 @@ TEST_CASE("host rent: a host is paid once for overlapping periods, at its highes
   rent.add(1, one, hours(0, 4));
 
   CHECK(rent.hosts() == 2);
-  CHECK(rent.amount() == doctest::Approx(2 * 6 + 4));
+  CHECK(rent.amount() == doctest::Approx(2 * 6 + 4).scale(0));
 }
