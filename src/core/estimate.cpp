@@ -24,7 +24,20 @@ Duration time_on_link(Bandwidth bandwidth, std::uint64_t bytes) {
 Duration window_delay(const PathEstimate& path, std::uint64_t bytes) {
   if (path.initial_window == 0) return {};
   const Duration per_segment = time_on_link(path.bandwidth, with_segment_headers(kSegmentBytes));
-  return slow_start_delay(bytes, path.initial_window, repeated(path.worst + per_segment, 2), per_segment);
+  // The doubling windows reach the limit of the socket buffers before they have carried twice that limit.
+  const std::uint64_t in_slow_start = path.window_bytes > 0 ? std::min(bytes, 2 * path.window_bytes) : bytes;
+  return slow_start_delay(in_slow_start, path.initial_window, repeated(path.worst + per_segment, 2), per_segment);
+}
+
+/// The time until the last window leaves the busiest TCP connection, if each sender sends `out` messages and each
+/// receiver gets `in`.
+Duration connection_time(const PathEstimate& path, std::uint64_t bytes, std::uint64_t out, std::uint64_t in) {
+  const auto per_peer = [](std::uint64_t count, std::uint64_t peers) {
+    return count > 0 ? (count - 1) / std::max<std::uint64_t>(peers, 1) + 1 : 1;
+  };
+  const std::uint64_t messages = std::max(per_peer(out, path.receivers.count), per_peer(in, path.senders.count));
+  const Duration all = repeated(time_on_link(path.connection, bytes), messages);
+  return std::max(all - time_on_link(path.connection, path.window_bytes), Duration::zero());
 }
 
 /// The time until the last message is processed, when each sender sends `out` copies and each receiver gets `in`.
@@ -47,7 +60,8 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
                                       all_but_one(time_on_link(path.shared.broadcast, bytes), out),
                                       all_but_one(time_on_link(path.shared.fan_in, bytes), in)});
 
-  const Duration unlimited = std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
+  const Duration transfer = std::max(crossing + queueing, connection_time(path, sent.bytes, out, in));
+  const Duration unlimited = std::min(sending + path.worst + transfer + processing, kLongestDuration);
   return std::min(unlimited + window_delay(path, sent.bytes) + path.hold, kLongestDuration);
 }
 
@@ -119,6 +133,10 @@ PathEstimate PathEstimate::all_at_once() const {
   limit_access(path.senders, shared.each_sender, shared_back.each_receiver);
   limit_access(path.receivers, shared_back.each_sender, shared.each_receiver);
   return path;
+}
+
+Bandwidth PathEstimate::pair_bandwidth() const {
+  return narrower(bandwidth, connection);
 }
 
 Duration PathEstimate::sending(std::uint64_t bytes) const {

@@ -100,6 +100,7 @@ class RelayedEstimate final : public ForwardingEstimate {
 
     path.worst = std::max(path.worst, among.worst);
     path.bandwidth = narrower(path.bandwidth, among.all_at_once().bandwidth);
+    path.connection = narrower(path.connection, among.connection);
     return path;
   }
 
@@ -170,6 +171,11 @@ PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profil
   const std::uint64_t transmissions = serial_transmissions(profile);
   path.senders.bandwidth = scaled_bandwidth(share, std::max(direct.receivers.count, 1u), transmissions);
   path.bandwidth.bits_per_second = std::min(share.bits_per_second, path.senders.bandwidth.bits_per_second);
+
+  // Each hop carries the whole payload on one connection, unless the layer spreads its fragments over all members.
+  const bool has_fragments = profile.bulk_origin_copies > 0;
+  const std::uint64_t connections = has_fragments ? std::max<std::uint64_t>(direct.receivers.count / copies, 1) : 1;
+  path.connection = scaled_bandwidth(direct.connection, connections, hops);
 
   // Each message reaches a member several times, and occupies its uplink as often.
   path.receivers.bandwidth = scaled_bandwidth(share, 1, copies);

@@ -32,7 +32,7 @@ struct Clients {
   PathEstimate path;           ///< the path to the replicas
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
-  Duration cost;               ///< a mean request's time on the leader's link, processor, disk or executor
+  Duration cost;               ///< a mean request's time on the leader's link, connection, processor, disk or executor
   Duration arrival_cost;       ///< the `cost` without sending the request on
   Duration idle_latency;       ///< the time from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
@@ -142,6 +142,14 @@ std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clie
   return static_cast<std::uint32_t>(std::ranges::count(distances, std::ranges::min(distances)));
 }
 
+/// The time that a request of this size takes on one of the TCP connections that carry the proposals.
+Duration time_on_connection(const Deployment& deployment, const Group& replicas, std::uint64_t bytes) {
+  const std::optional<BulkEstimate> bulk = bulk_estimate(deployment.estimate, replicas);
+  const bool is_relayed = bulk && replica_traits(replicas).votes != VotePattern::to_leader;
+  const Bandwidth rate = is_relayed ? bulk->relayed.connection : path_of_proposals(deployment, replicas).connection;
+  return AgentsEstimate{.bandwidth = rate}.transmission(bytes);
+}
+
 /// Describes a group as clients of the replicas. Returns nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
@@ -149,8 +157,10 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   if (path.senders.requests == 0 || (offered && offered->time_until_end() < Duration::zero())) return std::nullopt;
 
   const std::optional<ClientOptions> options = client_options_of(deployment.estimate, group);
-  if (options && path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
-    path.receivers.handling /= receiving_replicas(deployment, group, options->ask.value_or(Asked::nearest), replicas);
+  const Asked ask = options ? options->ask.value_or(Asked::nearest) : Asked::spread;
+  const bool is_shared = path.receivers.handling > Duration::zero() || path.window_bytes > 0;
+  const std::uint32_t proposers = is_shared ? receiving_replicas(deployment, group, ask, replicas) : 1;
+  if (options) path.receivers.handling /= proposers;
 
   // Requests that go to every replica cross a shared link once for each replica behind it.
   if (options && options->ask.value_or(usually_asked(replicas)) == Asked::all)
@@ -166,7 +176,8 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   const Duration executing = ExecutionLoad(deployment.estimate, replicas).request_cost();
   const Duration arrival_cost = std::max({processing, path.receiving(bytes), writing});
   const Duration proposing =
-      std::max(leader.transmission(copies * bytes), path_of_proposals(deployment, replicas).sending(copies * bytes));
+      std::max({leader.transmission(copies * bytes), path_of_proposals(deployment, replicas).sending(copies * bytes),
+                time_on_connection(deployment, replicas, bytes) / proposers});
 
   return Clients{.group = &group,
                  .path = path,
@@ -572,6 +583,10 @@ std::uint64_t bytes_within(Bandwidth bandwidth, Duration time) {
   return bytes < kUnlimited ? static_cast<std::uint64_t>(bytes) : kUnlimited;
 }
 
+std::uint64_t bytes_on_connection(const PathEstimate& path, Duration time) {
+  return std::max(bytes_within(path.connection, time), path.window_bytes);
+}
+
 std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
   constexpr double kSegmentsMax = 1e12;
   if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
@@ -591,11 +606,12 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   if (batch_bytes || peers.bandwidth.bits_per_second == 0) return;
 
   const std::uint64_t copies = std::max<std::uint32_t>(peers.receivers.count, 2) - 1;
-  std::uint64_t bytes = bytes_within(peers.bandwidth, time) / copies;
+  std::uint64_t bytes = std::min(bytes_within(peers.bandwidth, time) / copies, bytes_on_connection(peers, time));
   // A batch that is not full can be just too small to be relayed. Derived timers allow twice the time for that.
-  if (bulk && bulk->least_bytes <= bytes_within(bulk->direct.bandwidth, repeated(time, 2)) / copies)
-    bytes =
-        std::max(bytes, bytes_within(bulk->direct.all_at_once().bandwidth, time) / bulk->transmissions / concurrent);
+  if (bulk && bulk->least_bytes <= bytes_within(bulk->direct.bandwidth, repeated(time, 2)) / copies) {
+    const std::uint64_t on_links = bytes_within(bulk->direct.all_at_once().bandwidth, time) / bulk->transmissions;
+    bytes = std::max(bytes, std::min(on_links, bytes_on_connection(bulk->relayed, time)) / concurrent);
+  }
 
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }

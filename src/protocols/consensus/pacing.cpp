@@ -74,6 +74,7 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
   if (paced_) {
     const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
     usual_bandwidth_ = path.bandwidth;
+    connection_bytes_ = bytes_on_connection(path, period_ / 2);
     // Clients count the retries of all sessions themselves.
     if (deployment.group.name == replicas.name) share_ = path.shared.each_sender;
   }
@@ -92,7 +93,7 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
 void RetransmitPacing::limit_rate(Bandwidth rate) {
   bandwidth_ = rate.bits_per_second > 0 ? std::min(rate, usual_bandwidth_) : usual_bandwidth_;
   small_bytes_ = bytes_within(narrower(bandwidth_, share_), period_ / 50) / replicas_;
-  answer_bytes_ = bytes_within(bandwidth_, period_ / 2);
+  answer_bytes_ = std::min(bytes_within(bandwidth_, period_ / 2), connection_bytes_);
 }
 
 void RetransmitPacing::set_timer(TimerKey key, Duration after, Outbox& out) const {

@@ -45,7 +45,8 @@ StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& p
   if (settings.state.bytes == 0) return;
 
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  const std::uint64_t fitting = bytes_within(peers.bandwidth, pacing.period() / kChunksPerPeriod);
+  const std::uint64_t fitting = std::min(bytes_within(peers.bandwidth, pacing.period() / kChunksPerPeriod),
+                                         bytes_on_connection(peers, pacing.period() / kChunksPerPeriod));
   chunk_bytes_ = std::min(settings.state.bytes, std::max(fitting, kStateChunkBytesMin));
   fetch_timeout_ += repeated(peers.message({.bytes = chunk_bytes_}), 2);
 

@@ -154,14 +154,15 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
 /// The longest time that a heartbeat waits behind transfers. Each of those has an equal share of a link, so it
 /// waits for about one packet of each subordinate. Under TCP it waits for all that the connections have sent.
 Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job, std::uint64_t span) {
-  constexpr std::uint64_t kPacketBytes = 1500, kSendBufferBytes = 4 << 20;
+  constexpr std::uint64_t kPacketBytes = 1500;
   if (path.initial_window == 0) {
     const std::uint64_t ahead = std::min(job.tasks, span) * std::min(job.transfer_bytes, kPacketBytes);
     return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(ahead);
   }
 
   const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);
-  const std::uint64_t bytes = transfers * std::min(job.transfer_bytes, kSendBufferBytes);
+  const std::uint64_t buffer_bytes = path.window_bytes + path.window_bytes / 5;  // A window is 5/6 of a send buffer.
+  const std::uint64_t bytes = transfers * std::min(job.transfer_bytes, buffer_bytes);
   return std::max(path.receiving(bytes), path.sending(bytes));
 }
 

@@ -93,6 +93,12 @@ struct PathEstimate {
   SharedRates shared{};
   SharedRates shared_back{};  ///< from the receivers to the senders
 
+  /// The bytes that the socket buffers let one TCP connection keep in flight; 0 without TCP.
+  std::uint64_t window_bytes = 0;
+  /// The rate of one TCP connection, which carries `window_bytes` in each round trip. 0 means unlimited. It limits the
+  /// times of messages, but not those of sending() and receiving(), because the link stays free for other connections.
+  Bandwidth connection{0};
+
   /// The time of one message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;
   /// The time of a message and its reply.
@@ -111,6 +117,8 @@ struct PathEstimate {
   /// its share of the links. If no agents share a link, all times stay the same.
   PathEstimate all_at_once() const;
 
+  /// The rate at which one sender reaches one receiver. 0 means unlimited.
+  Bandwidth pair_bandwidth() const;
   /// The time for which the busiest link is occupied while one sender sends this many bytes to the receivers.
   Duration sending(std::uint64_t bytes) const;
   /// The time for which the busiest link is occupied while one receiver gets this many bytes from the senders.

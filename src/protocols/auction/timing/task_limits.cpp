@@ -35,7 +35,7 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
       }
     capacity_ += std::uint64_t{capacity} * agents.count;
 
-    const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).bandwidth;
+    const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).pair_bandwidth();
     if (link_.bandwidth == Bandwidth{0} || (route > Bandwidth{0} && route < link_.bandwidth)) link_.bandwidth = route;
 
     const Factor slack = option_in<Factor>(bidder, "slack").value_or(plain.slack);

@@ -10,6 +10,7 @@
 #include "core/host/disk_section.hpp"
 #include "simulator/engine/agents/processors.hpp"
 #include "simulator/engine/network/edge_loss.hpp"
+#include "simulator/engine/tcp/socket_buffers.hpp"
 #include "simulator/scenario/faults/link_loss.hpp"
 
 namespace conclave {
@@ -34,6 +35,13 @@ Duration scaled_by(Duration duration, double factor) {
 Bandwidth bandwidth_at(SerialisationRate rate) {
   if (rate == SerialisationRate::instant()) return {0};
   return {std::max<std::uint64_t>(1, static_cast<std::uint64_t>(std::llround(rate.bytes_per_second() * 8)))};
+}
+
+/// The rate of a connection that carries one window in each round trip. `latency` is that of one way.
+Bandwidth rate_of_window(std::uint64_t window_bytes, Duration latency) {
+  if (latency <= Duration::zero()) return {0};
+  const auto round_trip_ns = 2 * static_cast<std::uint64_t>(latency.count());
+  return {std::max<std::uint64_t>(window_bytes * 8'000'000'000 / round_trip_ns, 1)};  // A buffer has at most 1 GiB.
 }
 
 /// The smaller of two quantities for which zero means "none".
@@ -193,7 +201,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   path.bandwidth = least_known(bandwidth_at(slower(out.slowest, back.slowest)),
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
-  if (network.tcp()) path.initial_window = network.initial_window;
+  if (network.tcp()) {
+    path.initial_window = network.initial_window;
+    path.window_bytes = largest_tcp_window(network);
+    path.connection = rate_of_window(path.window_bytes, path.worst);
+  }
   path.segment_loss = {.lasting = out.segment_loss, .peak = out.segment_loss};
   path.shared = out.shared;
   path.shared_back = back.shared;

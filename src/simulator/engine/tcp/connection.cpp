@@ -69,7 +69,7 @@ Duration TcpConnection::window_wait(Time now) const {
   const std::uint64_t windows = (segments - 1) / window + 1;
   // In slow start, k round trips carry 2^(k+1) - 2 windows.
   const auto doublings = static_cast<std::uint64_t>(std::bit_width(windows + 1)) - 1;
-  const std::uint64_t largest = std::min(usable_send_buffer(options_), options_.receive_buffer.bytes);
+  const std::uint64_t largest = largest_tcp_window(options_);
   Duration rounds = repeated(flow_->smoothed,
                              std::max(flow_->window.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
 

@@ -31,6 +31,11 @@ inline std::uint64_t usable_send_buffer(const NetworkSection& options) {
   return options.send_buffer.bytes - options.send_buffer.bytes / 6;
 }
 
+/// The most bytes that both buffers let a connection keep in flight.
+inline std::uint64_t largest_tcp_window(const NetworkSection& options) {
+  return std::min(usable_send_buffer(options), options.receive_buffer.bytes);
+}
+
 class SocketBuffers {
  public:
   explicit SocketBuffers(const NetworkSection& options)

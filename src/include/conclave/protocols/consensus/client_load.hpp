@@ -61,8 +61,8 @@ struct ClientLoad {
   bool open_loop = false;
   /// The part of `sessions` that belongs to no open loop.
   std::uint64_t closed_sessions = 0;
-  /// The share of the busiest link, processor or disk that open loops take while their mean rate is highest. It is
-  /// limited, because no timer suits an overload.
+  /// The share of the busiest link, connection, processor or disk that open loops take while their mean rate is
+  /// highest. It is limited, because no timer suits an overload.
   double utilisation = 0;
   /// The rate of the requests of open loops, reduced in proportion if `utilisation` is limited.
   double arrivals_per_s = 0;
@@ -169,6 +169,9 @@ PathEstimate without_latency(PathEstimate path);
 
 /// The bytes that a link carries in this time; the maximum if bandwidth is unlimited.
 std::uint64_t bytes_within(Bandwidth bandwidth, Duration time);
+
+/// The bytes that the socket buffers let one TCP connection carry in this time; the maximum without TCP.
+std::uint64_t bytes_on_connection(const PathEstimate& path, Duration time);
 
 /// The bytes that a typical TCP connection carries in this time at this loss rate, and at least an initial
 /// window: the throughput equation of Padhye et al. (1998). Without loss it is the maximum.

@@ -119,7 +119,7 @@ class RetransmitPacing {
   }
   /// Sends a message of the step at `sent_at` again, to those of `peers` for whom it is no longer queued.
   void broadcast_again(const View& view, AgentRange peers, const RecordPtr& message, Time sent_at, Outbox& out) const;
-  /// The bytes of an answer to a request for retransmission: half a period of the link.
+  /// The bytes of an answer to a request for retransmission: half a period of the link or the TCP connection.
   std::uint64_t answer_bytes() const { return answer_bytes_; }
   /// The wait after `attempts` unsuccessful retries that each cause `bytes` of traffic. It doubles with each attempt
   /// until retries take no more than 10% of the link.
@@ -154,6 +154,8 @@ class RetransmitPacing {
   std::uint64_t sessions_max_ = 1;
   std::uint64_t small_bytes_ = 0;
   std::uint64_t answer_bytes_ = 0;
+  /// The bytes that one TCP connection carries in half a period.
+  std::uint64_t connection_bytes_ = ByteBudget::kUnlimited;
   /// The leader's processor lets a replica pass on one in this many requests.
   std::uint64_t relay_one_in_ = 1;
   SendHistory history_;

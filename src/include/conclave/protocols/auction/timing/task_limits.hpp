@@ -29,7 +29,7 @@ class TaskLimits {
   /// slow.
   bool relax(const TaskOptions& plan, std::uint64_t operations, Duration needed);
 
-  /// The time for so many bytes on the slowest link to a bidder.
+  /// The time for so many bytes on the slowest link or TCP connection to a bidder.
   Duration transmission(std::uint64_t bytes) const { return link_.transmission(bytes); }
   /// Returns twice the time of a transfer that shares this link with as many others as all bidders can hold contracts.
   Duration shared_transfer(std::uint64_t bytes) const;

@@ -1,0 +1,35 @@
+"""On a long, fast path, derived batches and timers follow the limit of a TCP connection instead of the link."""
+
+import re
+import unittest
+
+from consensus_protocols import ROTATING_PROPOSER
+from support import CliTest
+
+FAST_WAN = """\
+platform: { star: { latency: 60ms, bandwidth: 10Gbps } }
+network: { transport: tcp }
+agents:
+  - { group: replica, count: 4, stack: [%s] }
+  - { group: client, count: 4, stack: [consensus_client], workload: { rate: 40/s, duration: 10s, payload: 512kB } }
+"""
+
+
+class ConnectionLimit(CliTest):
+    def test_a_load_above_the_limit_completes(self):
+        for protocol in ROTATING_PROPOSER:
+            with self.subTest(protocol):
+                result = self.run_json(self.write("s.yaml", FAST_WAN % protocol), "--no-trace")
+                self.assertEqual(400, result["work"]["requests"]["completed"])
+
+    def test_batches_follow_the_socket_buffers(self):
+        def batch_megabytes(send_buffer):
+            self.run_json(self.write("s.yaml", FAST_WAN % ROTATING_PROPOSER[0]), "--no-trace", "--out", "out",
+                          "--set", f"network.send_buffer={send_buffer}", "--set", "agents.client.workload.duration=2s")
+            return float(re.search(r"\bbatch_bytes: ([\d.]+)MB", (self.folder / "out/scenario.yaml").read_text())[1])
+
+        self.assertLess(batch_megabytes("4MiB"), batch_megabytes("32MiB") / 2)
+
+
+if __name__ == "__main__":
+    unittest.main()
