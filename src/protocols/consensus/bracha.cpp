@@ -30,6 +30,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "core/text/wording.hpp"
@@ -73,6 +74,13 @@ class Bracha final : public Protocol {
         f ? f->at : written.at,
         fmt::format("{} cannot tolerate f = {} Byzantine ones", counted(n, "agent"), *options.f),
         fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*options.f), most_faulty(n)));
+  }
+
+  /// Unlike the votes of other protocols, echoes and readies carry the payload.
+  static std::vector<MessageFlow> flows(const Options& /*options*/, const Deployment& deployment) {
+    const AgentRange members = deployment.group.agents;
+    const MessageFlow initials = workload_flow(deployment, members, Addressing::all);
+    return {initials, {members, members, Addressing::all, initials.payload_bytes}};
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -224,7 +232,7 @@ const bool registered =
                     .instance = {.joins = "nothing", .own_checks = "reliable_broadcast", .only_own_checks = true},
                     .known_peers = true,
                     .finite_work = true}}) &&
-    declare_promises("bracha", {.checks = "reliable_broadcast"});
+    declare_message_flows("bracha", Bracha::flows) && declare_promises("bracha", {.checks = "reliable_broadcast"});
 
 }  // namespace
 }  // namespace conclave

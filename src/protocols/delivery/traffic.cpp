@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 #include <optional>
 #include <utility>
@@ -18,6 +19,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/distribution.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/promises.hpp"
 #include "core/timer_names.hpp"
 #include "protocols/delivery/label.hpp"
@@ -111,6 +113,30 @@ class Traffic final : public Protocol {
     const Value* messages = written.find("messages");
     if (options.messages > 0 && !options.poisson)
       diagnostics.error(messages->at, "`messages` has no effect here", "it belongs to `poisson`");
+  }
+
+  static std::vector<MessageFlow> flows(const Options& options, const Deployment& deployment) {
+    const AgentRange own = deployment.group.agents, to = target(options, deployment)->agents;
+    // Senders that take turns among another group all begin with its first member.
+    const bool in_step = options.pattern == TrafficPattern::turn && to != own;
+    const Addressing unicast = in_step ? Addressing::one : Addressing::spread;
+    const Addressing addressing = options.pattern == TrafficPattern::all ? Addressing::all : unicast;
+
+    std::vector<MessageFlow> all{workload_flow(deployment, to, addressing)};
+    all.front().burst = options.burst;
+
+    // Every member may answer the same message.
+    MessageFlow own_messages{own, to, addressing, options.payload.bytes};
+    if (options.answers != Probability()) all.push_back(own_messages);
+
+    if (!options.poisson) return all;
+    own_messages.most_within = [own, interval = *options.poisson, each = options.messages](Duration window) {
+      const double mean = own.count * seconds(window) / seconds(interval);
+      const double planned = own.count * static_cast<double>(each);
+      return static_cast<std::uint64_t>(std::min({std::ceil(mean + 3 * std::sqrt(mean)) + 1, planned, 1e18}));
+    };
+    all.push_back(own_messages);
+    return all;
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -314,7 +340,7 @@ const bool registered =
                     .finite_work = true,
                     .delivery = {.retransmissions = Retransmissions::none}}}) &&
     declare_promises("traffic", {.checks = "delivery_integrity", .timers = "poisson, asks"}) &&
-    declare_timers("traffic", Traffic::timer_names());
+    declare_message_flows("traffic", Traffic::flows) && declare_timers("traffic", Traffic::timer_names());
 
 }  // namespace
 }  // namespace conclave

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "core/catalog.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/overlay.hpp"
 #include "core/promises.hpp"
 #include "core/timer_names.hpp"
@@ -82,6 +84,14 @@ Duration time_of_last_publication(const Value& options, std::uint32_t) {
   return plan.messages == 0 ? Duration() : plan.due(plan.messages - 1) - kStartOfRun;
 }
 
+/// The layer relays a publication, so no member sends it to all. Each member receives all publications.
+std::vector<MessageFlow> publication_flows(const PublishingPlan& plan, const Deployment& deployment) {
+  const AgentRange peers = deployment.group.agents;
+  const auto planned_within = [plan](Duration window) { return plan.due_by(plan.due(0) + window); };
+  return {workload_flow(deployment, peers, Addressing::one),
+          {peers, peers, Addressing::one, plan.payload.bytes, planned_within}};
+}
+
 const bool registered =
     ProtocolCatalog::add<GossipPeer>(
         {.name = "gossip_peer",
@@ -102,7 +112,7 @@ const bool registered =
     // The derived numbers of contacts reach all peers. A smaller number reaches only a share.
     declare_promises("gossip_peer", {.checks = "coverage if forward_once.fanout is not given and rumour.k is not given",
                                      .creates_work_until = time_of_last_publication}) &&
-    declare_timers("gossip_peer", {{0, "next_message"}});
+    declare_message_flows("gossip_peer", publication_flows) && declare_timers("gossip_peer", {{0, "next_message"}});
 
 }  // namespace
 }  // namespace conclave

@@ -56,14 +56,14 @@ void derive_attempts(ReliableOptions& options, const Derivation& derivation) {
 }
 
 /// A retransmission should wait until an acknowledgement could have arrived. So `timeout` allows for two round trips to
-/// the farthest agent, if that has just received a workload message from all others, and for the `syncs` of a durable
+/// the farthest agent, with the longest queue that the offered messages cause, and for the `syncs` of a durable
 /// receiver.
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
 
   const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages) + syncs, 2) + estimate.path().repair();
-  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in() + syncs, 2));
+  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after(estimate.queues().usual) + syncs, 2));
   const bool fixed = options.timer == RetryTimer::fixed;
   if (!fixed) {
     // The first measurement corrects a timeout that is too short.
@@ -79,8 +79,11 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
   if (!fixed && !derivation.given("timer"))
     derivation.at_least("least", options.least, std::max(kDefaultMinimumTimeout, loaded));
 
-  const Duration longest = std::max(timeout_given ? options.timeout : repeated(options.timeout, 4),
-                                    fixed ? Duration::zero() : options.least);
+  // After a pause, all senders probe their receiver once in each `cap`. That must take only a small part of its time.
+  const Duration probing =
+      std::max(repeated(options.timeout, 4), repeated(estimate.round_trip_after(estimate.queues().probes), 8));
+  const Duration longest =
+      std::max(timeout_given ? options.timeout : probing, fixed ? Duration::zero() : options.least);
   if (timeout_given && options.timeout > estimate.round_trip()) {
     derivation.at_least("cap", options.cap, longest, options.timeout, "it would shorten `timeout`");
   } else {
@@ -92,9 +95,8 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
 
   // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
   // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.
-  const Duration bursts = repeated(estimate.round_trip_after_fan_in(estimate.burst()), 2);
-  if (!fixed && estimate.burst() > 1)
-    derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
+  const Duration bursts = repeated(estimate.round_trip_after(estimate.queues().bursts), 2);
+  if (!fixed) derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
 
   if (options.deadline)
     derivation.at_least("deadline", *options.deadline, Duration::zero(), estimate.round_trip(),

@@ -4,6 +4,7 @@
 
 #include "core/estimates/layer_holds.hpp"
 #include "core/groups/group_stack.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
@@ -82,9 +83,10 @@ void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Der
   const AgentRange members = deployment.group.agents;
   const PathEstimate path = deployment.estimate.unheld().between(members, members);
 
-  // A heartbeat may queue behind one bundle of every member.
-  const std::uint64_t bytes = path.senders.payload_bytes + kOverheadBytes;
-  const Duration loaded = path.all_to_all({.bytes = bytes, .signatures = 1}) + path.message();
+  // A heartbeat may queue behind the leader's bundle, and behind one of every member that has something to send.
+  const MessageEstimate bundle{.bytes = path.senders.payload_bytes + kOverheadBytes, .signatures = 1};
+  const Duration offered = path.broadcast(bundle) + LayerEstimate(deployment).queues().usual;
+  const Duration loaded = std::min(offered, path.all_to_all(bundle)) + path.message();
   const Duration before = options.election_timeout;
   derivation.at_least("election_timeout", options.election_timeout, repeated(loaded, 4), path.round_trip(),
                       "a vote takes that long, so elections time out before they can be won");

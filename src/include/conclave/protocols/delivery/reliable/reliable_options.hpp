@@ -91,7 +91,7 @@ Params<Options> retry_schedule_params() {
       .may_differ()
       .add("cap", &Options::cap,
            "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
-           "derived `timeout`",
+           "derived `timeout` and 8 times what a receiver needs for one message of each of its senders",
            {.least = Duration(1)})
       .derived()
       .may_differ()

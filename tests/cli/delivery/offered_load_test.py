@@ -1,0 +1,62 @@
+"""The timers and buffers of delivery layers follow the offered messages, and not the size of the group."""
+
+import unittest
+
+import yaml
+
+from support import CliTest
+
+SPARSE = """\
+platform: { regions: { names: [a, b], round_trips: [[2ms, 200ms], [200ms, 2ms]] } }
+agents:
+  - { group: peer, count: %d, stack: [exactly_once, fifo, traffic], traffic: { pattern: random },
+      workload: { arrivals: poisson, rate: 100/s, duration: 3s, payload: 256kB } }
+faults: [{ link: loss, probability: 2%% }]
+"""
+FAN_IN = """\
+platform: { star: { latency: 10ms } }
+agents:
+  - { group: sender, count: 500, stack: [exactly_once, traffic], traffic: { to: sink }, workload: { %s, payload: 1MB } }
+  - { group: sink, stack: [exactly_once, traffic] }
+"""
+BYSTANDERS = """\
+platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
+agents:
+  - { group: replica, count: 4, stack: [at_least_once, pbft] }
+  - { group: client, stack: [at_least_once, consensus_client], workload: { requests: 1, payload: 100kB } }
+  - { group: bystander, count: %d, stack: [traffic] }
+"""
+
+
+class LoadTest(CliTest):
+    def simulate(self, scenario):
+        return self.run_json(self.write("s.yaml", scenario), "--no-trace", "--out", "out")
+
+    def recorded(self, component):
+        """The options of a component of the first group, after the latest run."""
+        return yaml.safe_load((self.folder / "out/scenario.yaml").read_text())["agents"][0][component]
+
+
+class Timers(LoadTest):
+    def test_a_lost_message_is_repeated_as_soon_in_a_large_group(self):
+        for peers in 30, 1500:
+            with self.subTest(peers=peers):
+                result = self.simulate(SPARSE % peers)
+                self.assertGreater(result["outcome"]["delivery"]["retransmissions"], 0)
+                self.assertLess(result["performance"]["latency_ns"]["max"], 3e9)
+
+    def test_a_fan_in_causes_no_retransmission(self):
+        for workload in "requests: 1", "requests: 1, every: 1s, phase: random":
+            with self.subTest(workload):
+                delivery = self.simulate(FAN_IN % workload)["outcome"]["delivery"]
+                self.assertEqual((500, 0), (delivery["delivered"], delivery["retransmissions"]))
+
+    def test_idle_agents_change_no_option(self):
+        self.simulate(BYSTANDERS % 1)
+        few = self.recorded("at_least_once")
+        self.simulate(BYSTANDERS % 500)
+        self.assertEqual(few, self.recorded("at_least_once"))
+
+
+if __name__ == "__main__":
+    unittest.main()
