@@ -54,6 +54,7 @@
 #include "protocols/delivery/departures.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/reliable/detail/delayed_acks.hpp"
+#include "protocols/delivery/reliable/detail/first_timeout.hpp"
 #include "protocols/delivery/reliable/detail/held_messages.hpp"
 #include "protocols/delivery/reliable/detail/long_round_trips.hpp"
 #include "protocols/delivery/reliable/detail/refusal_backoff.hpp"
@@ -225,7 +226,7 @@ class ReliableLayer : public Layer, public Prefetchable {
   // reliable_acknowledgements.cpp
   void on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out);
   static std::optional<Time> sent_at(const Pending& pending, std::uint32_t attempt);
-  void measure(const View& view, Outgoing& stream, Time sent, std::uint32_t attempt, bool late) const;
+  void measure(const View& view, AgentId from, Outgoing& stream, Time sent, std::uint32_t attempt, bool late);
   void meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out);
   RecordPtr forgotten(AgentId to, const Outgoing& stream) const;
   std::vector<RecordPtr> awaited_by(AgentId to, const Outgoing& stream) const;
@@ -294,6 +295,7 @@ class ReliableLayer : public Layer, public Prefetchable {
   const Duration patience_;  ///< with answers
   const Stream draws_;
   const InitialCredit initial_credit_;
+  FirstTimeout first_timeout_;
   Departures departures_;
   std::unique_ptr<DeliveryJournal> journal_;  ///< null unless the layer is durable
   std::unique_ptr<DeadLetters> dead_letters_;  ///< null if the ordering layer skips them, or if there is none

@@ -69,7 +69,7 @@ Params<Options> retry_schedule_params() {
   return Params<Options>()
       .add("timer", &Options::timer,
            "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
-           "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
+           "sender's first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .derived()
       .may_differ()
       .add("timeout", &Options::timeout,
