@@ -52,6 +52,8 @@ void route_through_total_order(std::vector<MessageFlow>& flows, AgentRange membe
   flows.push_back({.senders = members, .receivers = members, .addressing = Addressing::one});
 }
 
+}  // namespace
+
 std::vector<MessageFlow> flows_of_group(const Deployment& deployment) {
   const Group& group = deployment.group;
   const Value* options = deployment.estimate.options(group.name, group.protocol);
@@ -59,10 +61,12 @@ std::vector<MessageFlow> flows_of_group(const Deployment& deployment) {
 
   std::vector<MessageFlow> flows = describe ? (*describe)(options, deployment) : assumed_flows(options, deployment);
   if (layer_with(deployment.estimate, group, StackRole::total_order)) route_through_total_order(flows, group.agents);
+
+  std::erase_if(flows, [](const MessageFlow& flow) {
+    return flow.burst == 0 || (flow.most_within && flow.most_within(kLongestDuration) == 0);
+  });
   return flows;
 }
-
-}  // namespace
 
 MessageFlow workload_flow(const Deployment& deployment, AgentRange receivers, Addressing addressing) {
   const AgentRange senders = deployment.group.agents;
@@ -79,18 +83,16 @@ std::vector<MessageFlow> message_flows(const Deployment& deployment) {
   for (const Group& group : deployment.roster.groups()) {
     const Deployment own{
         .roster = deployment.roster, .group = group, .self = group.agents.first, .estimate = deployment.estimate};
-    for (MessageFlow& flow : flows_of_group(own))
-      if (flow.burst > 0 && (!flow.most_within || flow.most_within(kLongestDuration) > 0))
-        all.push_back(std::move(flow));
+    for (MessageFlow& flow : flows_of_group(own)) all.push_back(std::move(flow));
   }
   return all;
 }
 
-std::uint64_t offered_messages(const Deployment& deployment, Duration window) {
+std::uint64_t offered_messages(const std::vector<MessageFlow>& flows, Duration window) {
   // No buffer is larger, and a sum of such terms cannot overflow.
   constexpr std::uint64_t kCountMax = UINT32_MAX;
   std::uint64_t messages = 0;
-  for (const MessageFlow& flow : message_flows(deployment)) {
+  for (const MessageFlow& flow : flows) {
     if (!flow.most_within) continue;
     const std::uint64_t requests = std::min(flow.most_within(window), kCountMax);
     messages += std::min(requests * std::min(flow.burst, kCountMax), kCountMax);
@@ -105,7 +107,7 @@ void derive_buffer(std::string_view option, std::uint32_t& size, std::uint32_t m
   if (derivation.given(option)) return;
 
   const std::uint64_t offered = *remembered(deployment.estimate, deployment.roster.groups().front(),
-                                            [&] { return offered_messages(deployment, kLongestDuration); });
+                                            [&] { return offered_messages(message_flows(deployment), kLongestDuration); });
   size = std::max(size, static_cast<std::uint32_t>(std::min<std::uint64_t>(kMessagesPerRequest * offered, most)));
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/distribution.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/overlay.hpp"
 #include "core/text/wording.hpp"
 #include "words/coded/messages.hpp"
@@ -99,8 +100,11 @@ const ParamTable& CodedOptions::params() {
           .add("repair_attempts", &Options::repair_attempts, "requests for one broadcast; each doubles the wait",
                {.least = 1, .most = 64})
           .only_if("repair is true")
-          .add("buffer", &Options::buffer, "broadcasts of each origin that a member keeps; older ones are ignored",
-               {.least = 1});
+          .add("buffer", &Options::buffer,
+               "broadcasts of each origin that a member keeps; older ones are ignored. If not given, it is raised to "
+               "hold all that the workloads offer",
+               {.least = 1})
+          .derived();
   return table;
 }
 
@@ -161,6 +165,7 @@ void CodingPlan::derive(CodedOptions& options, const Deployment& deployment, Der
         {{"needed", plan.needed_}, {"without_stake", unweighted}});
 
   options.needed = plan.needed_;
+  derive_buffer("buffer", options.buffer, UINT32_MAX, deployment, derivation);
   if (options.repair) derivation.at_least("repair_after", options.repair_after, plan.hop_.round_trip());
 }
 

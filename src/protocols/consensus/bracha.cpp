@@ -51,7 +51,10 @@ class Bracha final : public Protocol {
           Params<Options>()
               .add("f", &Options::f, "number of Byzantine agents to tolerate; by default the maximum, (n - 1) / 3")
               .add("open", &Options::open,
-                   "maximum number of concurrent broadcasts per origin; further ones are rejected", {.least = 1})
+                   "maximum number of concurrent broadcasts per origin; further ones are rejected. If not given, it is "
+                   "raised to hold all that the workloads offer",
+                   {.least = 1})
+              .derived()
               .add("origins", &Options::origins,
                    "number of agents, from the first of the group, that broadcast their workload; the others only "
                    "relay. By default all");
@@ -74,6 +77,10 @@ class Bracha final : public Protocol {
         f ? f->at : written.at,
         fmt::format("{} cannot tolerate f = {} Byzantine ones", counted(n, "agent"), *options.f),
         fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*options.f), most_faulty(n)));
+  }
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_buffer("open", options.open, UINT32_MAX, deployment, derivation);
   }
 
   /// Unlike the votes of other protocols, echoes and readies carry the payload.

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/estimates/message_flows.hpp"
 #include "core/estimates/remembering_estimate.hpp"
 
 namespace conclave {

@@ -53,6 +53,7 @@ class Polling final : public RoundLayer {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_round(options, exchange(deployment), derivation);
+    derive_round_buffer(options, deployment, derivation);
     const GossipSizing sizing(deployment);
     if (!options.rounds)
       options.rounds = std::max(default_rounds(sizing), rounds_under_load(deployment, options.round));

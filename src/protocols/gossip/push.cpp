@@ -27,6 +27,7 @@ class Push final : public RoundLayer {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_round(options, exchange(deployment), derivation);
+    derive_round_buffer(options, deployment, derivation);
   }
 
   static RelayProfile relay_profile(const Value& resolved, const Deployment& deployment) {

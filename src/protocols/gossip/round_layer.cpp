@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/clock.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "protocols/gossip/sizing.hpp"
 #include "words/gossip/events.hpp"
 
@@ -22,6 +23,10 @@ Duration longest_spreading(const RoundOptions& options, const Deployment& deploy
 
 void derive_round(RoundOptions& options, Duration exchange, Derivation& derivation) {
   derivation.at_least("round", options.round, repeated(exchange, 2), exchange, "one exchange takes that long");
+}
+
+void derive_round_buffer(RoundOptions& options, const Deployment& deployment, const Derivation& derivation) {
+  derive_buffer("buffer", options.buffer, UINT32_MAX, deployment, derivation);
 }
 
 // The options may not have been derived yet.

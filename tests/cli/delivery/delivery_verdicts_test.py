@@ -67,6 +67,7 @@ class Scope(DeliveryTest):
 class Results(DeliveryTest):
     def test_an_overtaken_message_is_no_duplicate(self):
         scenario = pair(["at_most_once"], 3000, "20us")
+        scenario["agents"][1]["at_most_once"] = {"window": 1024}
         report = self.simulate(scenario, faults=[{"link": "jitter", "mean": "20ms"}])
         self.assertEqual(["regression"], list(report["outcome"]["delivery"]["violations"]))
         self.assert_some("after their number had been skipped (`window`", report["causes"])

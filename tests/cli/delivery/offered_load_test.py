@@ -26,6 +26,26 @@ agents:
   - { group: client, stack: [at_least_once, consensus_client], workload: { requests: 1, payload: 100kB } }
   - { group: bystander, count: %d, stack: [traffic] }
 """
+BURST = """\
+agents:
+  - { group: a, stack: [exactly_once, fifo, traffic], traffic: { to: b, burst: 70000 }, workload: { requests: 1 } }
+  - { group: b, stack: [exactly_once, fifo, traffic] }
+"""
+OVERTAKEN = """\
+agents:
+  - { group: a, stack: [at_most_once, traffic], traffic: { to: b }, workload: { requests: 3000, rate: 50000/s } }
+  - { group: b, stack: [at_most_once, traffic] }
+faults: [{ link: reorder, probability: 20%, spread: 50ms }]
+"""
+BROADCASTS = """\
+platform: { star: { latency: 50ms } }
+agents: [{ group: replica, count: 4, stack: [bracha], workload: { requests: 1100, every: 100us } }]
+"""
+PUBLICATIONS = """\
+platform: { star: { latency: 50ms } }
+agents:
+  - { group: peer, count: 5, stack: [%s, gossip_peer], gossip_peer: { messages: %d, publishers: 1, every: 10us, payload: 100B } }
+"""
 
 
 class LoadTest(CliTest):
@@ -56,6 +76,29 @@ class Timers(LoadTest):
         few = self.recorded("at_least_once")
         self.simulate(BYSTANDERS % 500)
         self.assertEqual(few, self.recorded("at_least_once"))
+
+
+class Buffers(LoadTest):
+    def assert_complete(self, scenario, units):
+        self.assertEqual([units], [work["completed"] for work in self.simulate(scenario)["work"].values()])
+
+    def test_a_burst_is_delivered(self):
+        self.assert_complete(BURST, 70_000)
+
+    def test_overtaken_messages_are_delivered(self):
+        self.assert_complete(OVERTAKEN, 3000)
+
+    def test_concurrent_broadcasts_are_delivered(self):
+        self.assert_complete(BROADCASTS, 4400)
+
+    def test_concurrent_publications_are_delivered(self):
+        self.assert_complete(PUBLICATIONS % ("coded", 1500), 1500)
+        self.assert_complete(PUBLICATIONS % ("push_pull", 12_000), 12_000)
+
+    def test_a_stated_buffer_still_drops(self):
+        result = self.run_json(self.write("s.yaml", BURST), "--no-trace",
+                               "--set", "agents.a.traffic.burst=100", "--set", "agents.a.exactly_once.buffer=60")
+        self.assertEqual(60, result["work"]["messages"]["completed"])
 
 
 if __name__ == "__main__":

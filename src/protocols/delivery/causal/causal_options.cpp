@@ -118,8 +118,10 @@ const ParamTable& CausalOptions::params() {
       Params<CausalOptions>()
           .add("buffer", &CausalOptions::buffer,
                "maximum number of messages buffered until their causes arrive; further ones are refused and sent "
-               "again. Also the maximum number that wait for permits; further ones are given up",
-               {.least = 1, .most = 1u << 20})
+               "again. Also the maximum number that wait for permits; further ones are given up. If not given, it is "
+               "raised to hold all that the workloads offer",
+               {.least = 1, .most = kOrderBufferMax})
+          .derived()
           .add("again", &CausalOptions::again,
                "wait before an undelivered notice of a given-up message is repeated, or a sender is asked about a "
                "missing message; questions back off. If not given, it is raised to two round trips",
@@ -150,6 +152,7 @@ const ParamTable& CausalOptions::params() {
 
 void CausalOptions::derive(const Deployment& deployment, Derivation& derivation) {
   derive_again(again, deployment, derivation);
+  derive_order_buffer(buffer, deployment, derivation);
   derive_causal_algorithm(algorithm, deployment, derivation);
   if (algorithm == CausalAlgorithm::matrix) return;
 

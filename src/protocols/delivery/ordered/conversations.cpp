@@ -77,6 +77,7 @@ class Conversations final : public Layer, public LaneKeeper {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};
     Duration again = std::chrono::seconds(1);
     std::optional<CausalAlgorithm> algorithm;
+    std::uint32_t buffer = 65'536;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -90,6 +91,10 @@ class Conversations final : public Layer, public LaneKeeper {
               .derived()
               .add("algorithm", &Options::algorithm,
                    "the option `algorithm` of `causal`, with the same default; its `patience` is 4 times `again`")
+              .derived()
+              .add("buffer", &Options::buffer,
+                   "the option `buffer` of each order. If not given, it is raised to hold all that the workloads offer",
+                   {.least = 1, .most = kOrderBufferMax})
               .derived();
       return table;
     }
@@ -98,6 +103,7 @@ class Conversations final : public Layer, public LaneKeeper {
     for (std::uint32_t i = 0; i < kLayers.size(); i++) {
       Diagnostics none;
       Value given = Value::map();
+      given.set("buffer", ParamType<std::uint32_t>::write(options.buffer));
       // What is missing comes by the reliable layer outside, or not at all.
       if (kLayers[i] == "fifo" || kLayers[i] == "per_key")
         given.set("naks", Value::scalar("0"));
@@ -127,6 +133,7 @@ class Conversations final : public Layer, public LaneKeeper {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    derive_order_buffer(options.buffer, deployment, derivation);
     const auto is_asked_for = [&](MessageOrder order) {
       return rules_ask_for(deployment.estimate, deployment.group, order);
     };

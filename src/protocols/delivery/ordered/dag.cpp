@@ -43,7 +43,7 @@
 namespace conclave {
 namespace {
 
-/// Numbers beyond the low watermark that a receiver tells apart.
+/// Numbers beyond the low watermark that a receiver tells apart, unless its `buffer` is larger.
 constexpr std::uint32_t kWindow = 65'536;
 
 using DagEnvelopePtr = std::shared_ptr<const DagEnvelope>;
@@ -59,8 +59,10 @@ class Dag final : public Layer {
       static const auto table = Params<Options>()
                                     .add("buffer", &Options::buffer,
                                          "maximum number of messages buffered per sender until their dependencies "
-                                         "arrive; further ones are refused and sent again",
-                                         {.least = 1, .most = 1u << 20})
+                                         "arrive; further ones are refused and sent again. If not given, it is raised "
+                                         "to hold all that the workloads offer",
+                                         {.least = 1, .most = kOrderBufferMax})
+                                    .derived()
                                     .add("history", &Options::history,
                                          "recent messages per receiver that can be named as dependencies; a dependency "
                                          "on an older one covers all older ones",
@@ -86,6 +88,7 @@ class Dag final : public Layer {
   }
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    derive_order_buffer(options.buffer, deployment, derivation);
     note_unused_dead_letter_policy(options.after_dead_letter, deployment, derivation);
     if (!rules_ask_for(deployment.estimate, deployment.group, MessageOrder::partial))
       note_unlabelled_messages(deployment, "", "lets each message wait for all earlier ones",
@@ -161,7 +164,7 @@ class Dag final : public Layer {
   };
   struct Incoming {
     std::uint64_t epoch = 0;
-    DedupWindow had{kWindow};  ///< handed over, or gone
+    DedupWindow had;  ///< handed over, or gone
     std::map<std::uint64_t, Waiting> waiting;
     std::map<std::uint64_t, std::vector<std::uint64_t>> needed;  ///< by number, those that wait for it first
     GoneNumbers discarded{};  ///< in `had`, but their dependants must not be delivered
@@ -206,7 +209,7 @@ class Dag final : public Layer {
 
   /// What has come from an agent; nullptr if the message is of a former life of it.
   Incoming* enter(AgentId from, std::uint64_t epoch, const Record& message, Outbox& out) {
-    const auto begin = [&] { return Incoming{.epoch = epoch, .waiting = {}, .needed = {}}; };
+    const auto begin = [&] { return empty_stream(epoch); };
     Incoming& stream = incoming_.get(index(from), begin);
     if (epoch > stream.epoch) stream = begin();
     if (epoch == stream.epoch) return &stream;
@@ -318,11 +321,15 @@ class Dag final : public Layer {
     drain(view, from, *stream, gone.first, gone.below, out);
   }
 
+  Incoming empty_stream(std::uint64_t epoch) const {
+    return {.epoch = epoch, .had = DedupWindow(std::max(kWindow, options_.buffer)), .waiting = {}, .needed = {}};
+  }
+
   /// False if that is too far ahead to be remembered.
   static bool pass_over(AgentId from, Incoming& stream, std::uint64_t first, std::uint64_t below, Outbox& out) {
     if (first >= below) return true;
     const std::uint64_t low = stream.had.low();
-    if (first > low + 1 && below - 1 - low > kWindow) return false;
+    if (first > low + 1 && below - 1 - low > stream.had.size()) return false;
     stream.had.insert(first, below);
     GapSkipped gap;
     gap.from = from;
@@ -337,7 +344,7 @@ class Dag final : public Layer {
   void on_discard(const View& view, AgentId from, const SequencedDiscard& dead, Outbox& out) {
     Incoming* stream = enter(from, dead.epoch, dead, out);
     if (!stream) return;
-    const std::uint64_t next = stream->had.low() + 1, reach = std::min(dead.below, next + kWindow);
+    const std::uint64_t next = stream->had.low() + 1, reach = std::min(dead.below, next + stream->had.size());
     MessagesDiscarded discarded;
     discarded.from = from;
     for (std::uint64_t sequence = std::max(dead.first, next); sequence < reach; sequence++) {
@@ -367,8 +374,7 @@ class Dag final : public Layer {
         stream.last = range.below - 1;
         stream.named = SequenceBuffer<std::uint64_t>(range.below);
       } else if (range.set == StoredSet::passed || range.set == StoredSet::discarded) {
-        Incoming& stream = incoming_.get(index(range.peer),
-                                         [&] { return Incoming{.epoch = range.epoch, .waiting = {}, .needed = {}}; });
+        Incoming& stream = incoming_.get(index(range.peer), [&] { return empty_stream(range.epoch); });
         if (range.epoch != stream.epoch) continue;  // discarded in an earlier epoch of the sender
         range.set == StoredSet::passed ? stream.had.insert(range.first, range.below)
                                        : stream.discarded.add(range.first, range.below);

@@ -8,6 +8,7 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
@@ -20,16 +21,27 @@ namespace {
 
 class AtMostOnce final : public Layer {
  public:
+  /// A receiver needs one bit for each number, and a Byzantine sender can make it allocate all of them.
+  static constexpr std::uint32_t kRememberedMax = 1u << 22;
+
   struct Options {
     std::uint32_t window = 1024;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("window", &Options::window, "sequence numbers per sender that a receiver remembers",
-                                {.least = 1, .most = 65'536});
+          Params<Options>()
+              .add("window", &Options::window,
+                   "sequence numbers per sender that a receiver remembers. If not given, it is raised to hold all that "
+                   "the workloads offer",
+                   {.least = 1, .most = kRememberedMax})
+              .derived();
       return table;
     }
   };
   AtMostOnce(const Options& options, const Deployment&) : window_(options.window) {}
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_buffer("window", options.window, kRememberedMax, deployment, derivation);
+  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

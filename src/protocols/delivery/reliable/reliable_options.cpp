@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/estimates/message_flows.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/units.hpp"
@@ -136,6 +137,7 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
   derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
+  derive_buffer("buffer", options.buffer, kMessagesMax, deployment, derivation);
   note_unused_receiver_options(deployment, derivation);
   note_inner_order_at_restart(deployment, derivation);
 }

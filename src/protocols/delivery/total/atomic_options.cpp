@@ -10,6 +10,8 @@
 namespace conclave::atomic {
 namespace {
 
+constexpr std::uint32_t kHistoryBundlesMax = 100'000'000;
+
 /// The time in which the capacity that the workload leaves unused carries one log entry to all members, and its
 /// replies. It tends to zero with the load, and is zero for a workload beyond the capacity, which no timer can make
 /// stable.
@@ -66,8 +68,10 @@ const ParamTable& AtomicBroadcast::Options::params() {
           .derived()
           .add("history", &Options::history,
                "delivered bundles that a member keeps for others that have missed them; a member that is further "
-               "behind skips the older ones, and their authors report them as given up",
-               {.least = 1, .most = 100'000'000});
+               "behind skips the older ones, and their authors report them as given up. If not given, it is raised to "
+               "hold all that the workloads offer",
+               {.least = 1, .most = kHistoryBundlesMax})
+          .derived();
   return table;
 }
 
@@ -82,6 +86,8 @@ void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Der
   constexpr std::uint64_t kOverheadBytes = 600;  // The overhead of a bundle, its log entry and their acknowledgements.
   const AgentRange members = deployment.group.agents;
   const PathEstimate path = deployment.estimate.unheld().between(members, members);
+
+  derive_buffer("history", options.history, kHistoryBundlesMax, deployment, derivation);
 
   // A heartbeat may queue behind the leader's bundle, and behind one of every member that has something to send.
   const MessageEstimate bundle{.bytes = path.senders.payload_bytes + kOverheadBytes, .signatures = 1};

@@ -120,8 +120,11 @@ class Sequencer final : public Layer {
       static const auto table =
           Params<Options>()
               .add("rank", &Options::rank, "rank of the member that acts as sequencer, from 0")
-              .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers",
-                   {.least = 1, .most = 1u << 20})
+              .add("buffer", &Options::buffer,
+                   "maximum number of out-of-order messages that a receiver buffers. If not given, it is raised to "
+                   "hold all that the workloads offer",
+                   {.least = 1, .most = kOrderBufferMax})
+              .derived()
               .add("again", &Options::again,
                    "wait before an undelivered notice of a given-up message is repeated, and longest wait of a "
                    "sequencer without state for the members' answers. If not given, it is raised to two round trips",
@@ -136,12 +139,14 @@ class Sequencer final : public Layer {
         group_(deployment.group.agents),
         polling_(deployment.instance > 0 && deployment.self == sequencer_ && group_.count > 1),
         declarations_(options.again),
+        recent_(offered_messages(flows_of_group(deployment), RecentDeliveries::kKeptFor)),
         high_water_("held in total order", options.buffer),
         intake_(deployment.self, group_),
         own_copies_(deployment.self) {}
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    derive_order_buffer(options.buffer, deployment, derivation);
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,

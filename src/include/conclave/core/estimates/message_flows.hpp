@@ -44,11 +44,12 @@ struct MessageFlow {
 /// The flow of the requests of the deployment's group, which may have none. It borrows from the estimate.
 MessageFlow workload_flow(const Deployment& deployment, AgentRange receivers, Addressing addressing);
 
-/// The flows of all groups. They borrow from the estimate.
+/// The flows of the deployment's own group, and those of all groups. They borrow from the estimate.
+std::vector<MessageFlow> flows_of_group(const Deployment& deployment);
 std::vector<MessageFlow> message_flows(const Deployment& deployment);
 
-/// The most messages that the requests of all groups cause in any window of this length. A broadcast counts once.
-std::uint64_t offered_messages(const Deployment& deployment, Duration window);
+/// The most messages that the requests of these flows cause in any window of this length. A broadcast counts once.
+std::uint64_t offered_messages(const std::vector<MessageFlow>& flows, Duration window);
 
 /// Raises the size of a buffer that drops messages, unless it is set, until it holds all that the run offers. Its plain
 /// default then only bounds what a Byzantine sender adds. `most` is the largest value that the option accepts.

@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/derivation.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {
@@ -47,6 +48,14 @@ class LayerEstimate {
   MessageEstimate message_;
   Queues queues_;
 };
+
+/// The largest `buffer` of an ordering layer.
+inline constexpr std::uint32_t kOrderBufferMax = 1u << 20;
+
+/// Derives an ordering layer's `buffer`.
+inline void derive_order_buffer(std::uint32_t& buffer, const Deployment& deployment, const Derivation& derivation) {
+  derive_buffer("buffer", buffer, kOrderBufferMax, deployment, derivation);
+}
 
 /// Derives an ordering layer's `again`: the interval of its declarations and queries.
 inline void derive_again(Duration& again, const Deployment& deployment, Derivation& derivation) {

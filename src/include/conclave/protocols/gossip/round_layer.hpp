@@ -37,12 +37,18 @@ Params<Options> round_params(const char* rounds_meaning,
   table.add("rounds", &Options::rounds, rounds_meaning, {.least = 1}).derived().may_differ();
   if (rounds_of_agent) table.derived_for_each_agent(rounds_of_agent);
 
-  return table.add("buffer", &Options::buffer, "messages that a peer spreads at the same time; the oldest is evicted",
-                   {.least = 1});
+  return table
+      .add("buffer", &Options::buffer,
+           "messages that a peer spreads at the same time; the oldest is evicted. If not given, it is raised to hold "
+           "all that the workloads offer",
+           {.least = 1})
+      .derived();
 }
 
 /// Raises the default length of a round, or warns about a given one, for an exchange that takes this long.
 void derive_round(RoundOptions& options, Duration exchange, Derivation& derivation);
+/// Raises the default `buffer` until it holds all that the run offers.
+void derive_round_buffer(RoundOptions& options, const Deployment& deployment, const Derivation& derivation);
 
 /// Returns the profile of a layer whose exchange takes this long, and whose members each send `copies` copies of a
 /// message.

@@ -78,11 +78,14 @@ Params<Options> sequenced_params() {
       .only_if("naks is not 0")
       .add("naks", &Options::naks,
            "unanswered NAKs after which a receiver skips a gap; unlimited if not given; 0: send no NAKs and wait")
-      .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers per sender",
+      .add("buffer", &Options::buffer,
+           "maximum number of out-of-order messages that a receiver buffers per sender. If not given, it is raised to "
+           "hold all that the workloads offer",
            {.least = 1, .most = 1u << 20})
+      .derived()
       .add("history", &Options::history,
            "messages that a sender keeps per receiver and conversation or key, to answer NAKs. If not given, it is "
-           "raised to the workload's requests within `patience` plus 16 round trips",
+           "raised to the messages that an agent offers within `patience` plus 16 round trips",
            {.least = 1, .most = 1u << 20})
       .derived()
       .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);

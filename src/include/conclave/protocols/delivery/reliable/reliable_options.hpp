@@ -132,8 +132,10 @@ Params<Options> reliable_params() {
       .derived()
       .only_if("congestion_control is true")
       .add("buffer", &Options::buffer,
-           "maximum number of unacknowledged messages for one receiver; further ones are given up",
+           "maximum number of unacknowledged messages for one receiver; further ones are given up. If not given, it "
+           "is raised to hold all that the workloads offer",
            {.least = 1, .most = kMessagesMax})
+      .derived()
       .add("credit", &Options::credit,
            "messages in flight that this agent allows each of its senders, from their first message on",
            {.least = 1, .most = kMessagesMax})

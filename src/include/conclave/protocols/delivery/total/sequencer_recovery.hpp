@@ -3,6 +3,8 @@
 // have delivered recently.
 #pragma once
 
+#include <algorithm>
+#include <chrono>
 #include <compare>
 #include <cstdint>
 #include <deque>
@@ -12,6 +14,7 @@
 #include <vector>
 
 #include "core/record.hpp"
+#include "core/time.hpp"
 
 namespace conclave {
 
@@ -45,11 +48,17 @@ struct SequencerDelivered : RecordOf<SequencerDelivered> {
 /// The messages that a member has delivered last.
 class RecentDeliveries {
  public:
+  /// An author usually repeats an unacknowledged request within this time.
+  static constexpr Duration kKeptFor = std::chrono::seconds(10);
+
+  /// `offered` is the most messages that the group is offered within kKeptFor.
+  explicit RecentDeliveries(std::uint64_t offered) : names_max_(std::max(offered, kNamesLeast)) {}
+
   /// Returns false if the message was already delivered in an earlier epoch.
   bool deliver(const SequencerName& name) {
     if (before_epoch_.contains(name)) return false;
     names_.push_back(name);
-    if (names_.size() > kNamesMax) names_.pop_front();
+    if (names_.size() > names_max_) names_.pop_front();
     return true;
   }
   void begin_epoch() { before_epoch_ = {names_.begin(), names_.end()}; }
@@ -58,7 +67,8 @@ class RecentDeliveries {
   }
 
  private:
-  static constexpr std::size_t kNamesMax = 4096;
+  static constexpr std::uint64_t kNamesLeast = 4096;
+  std::uint64_t names_max_;
   std::deque<SequencerName> names_;
   std::set<SequencerName> before_epoch_;
 };
