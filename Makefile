@@ -269,6 +269,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/campaigns/envelope/ends.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/campaigns/envelope/verdicts.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/campaigns/envelope/estimates.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/campaigns/envelope/growth.py $(BUILD)/conclave --count 180
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave

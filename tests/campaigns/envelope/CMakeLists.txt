@@ -64,6 +64,11 @@ set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws
 conclave_label_slow("envelope: scenarios, further seeds" "envelope: defaults")
 
 if(NOT CONCLAVE_SANITIZE)
+  # These seeds have the bounds of PBFT and Raft, a PBFT group without a quorum, and idle peers and bidders.
+  add_test(NAME "envelope: growth"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/growth.py $<TARGET_FILE:conclave> --seeds 2 4 22 25 41)
+  add_test(NAME "envelope: growth, in full" COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/growth.py $<TARGET_FILE:conclave>)
+  conclave_label_slow("envelope: growth, in full")
   add_test(NAME "envelope: scenarios, in full"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 1158
                    --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
