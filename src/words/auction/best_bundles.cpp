@@ -1,6 +1,7 @@
 #include "words/auction/best_bundles.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "words/auction/best_assignment.hpp"
 
@@ -12,19 +13,18 @@ constexpr std::size_t kPairingsMax = 1'000'000;
 constexpr std::size_t kRoutedTasksMax = 12;
 constexpr std::size_t kRouteMax = 4;
 
-/// An agent stands for as many places as it has capacity.
+/// An agent takes as many tasks as it has capacity.
 std::optional<Millionths> best_places(const std::vector<std::shared_ptr<const BundlesBegun>>& agents) {
   std::vector<Pairing> pairings;
-  std::uint32_t place = 0;
-  for (const auto& agent : agents) {
-    const std::vector<Millionths>& scores = agent->worth.scores;
-    for (std::size_t i = 0; i < std::min<std::size_t>(agent->capacity, scores.size()); i++, place++) {
-      if (pairings.size() + scores.size() > kPairingsMax) return std::nullopt;
-      for (std::size_t task = 0; task < scores.size(); task++)
-        pairings.push_back({place, static_cast<std::uint32_t>(task), scores[task]});
-    }
+  std::map<std::uint32_t, Places> places;
+  for (std::uint32_t rank = 0; rank < agents.size(); rank++) {
+    const std::vector<Millionths>& scores = agents[rank]->worth.scores;
+    if (pairings.size() + scores.size() > kPairingsMax) return std::nullopt;
+
+    places[rank].most = std::min<std::int64_t>(agents[rank]->capacity, std::ssize(scores));
+    for (std::uint32_t task = 0; task < scores.size(); task++) pairings.push_back({rank, task, scores[task]});
   }
-  return best_assignment(pairings).gain;
+  return best_assignment(pairings, places).gain;
 }
 
 /// By set of tasks, the worth of the best route through them; 0 where there are too many.

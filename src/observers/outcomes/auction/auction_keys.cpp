@@ -133,7 +133,9 @@ std::vector<ResultKeys> bundles_result_keys() {
        "the executions that compute, as in `outcome.hierarchy.executions`, and their total core time"},
       {"agents agreed rounds", "agreement on the bundles; continuous allocation has no rounds"},
       {"value done_value", "the value of the tasks that were taken, and of those that were completed"},
-      {"optimum", "the value of the optimal assignment; continuous allocation has none"},
+      {"optimum",
+       "the value of the optimal assignment. It is absent for continuous allocation, for over a million pairs of agent "
+       "and task, and for journeys with over 12 tasks or a capacity above 4"},
       {"gap% done_gap%", "the share of the optimum that the agreement missed, and that the completed work missed"},
       {"bundles[]{agent$ agreed tasks[] work[]{task from_ns to_ns executed} rounds}",
        "each agent's bundle, and the times of its work"},
