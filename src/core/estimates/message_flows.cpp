@@ -106,8 +106,9 @@ void derive_buffer(std::string_view option, std::uint32_t& size, std::uint32_t m
   constexpr std::uint64_t kMessagesPerRequest = 4;
   if (derivation.given(option)) return;
 
-  const std::uint64_t offered = *remembered(deployment.estimate, deployment.roster.groups().front(),
-                                            [&] { return offered_messages(message_flows(deployment), kLongestDuration); });
+  const std::uint64_t offered = *remembered(deployment.estimate, deployment.roster.groups().front(), [&] {
+    return offered_messages(message_flows(deployment), kLongestDuration);
+  });
   size = std::max(size, static_cast<std::uint32_t>(std::min<std::uint64_t>(kMessagesPerRequest * offered, most)));
 }
 
