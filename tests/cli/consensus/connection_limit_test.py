@@ -26,7 +26,8 @@ class ConnectionLimit(CliTest):
         def batch_megabytes(send_buffer):
             self.run_json(self.write("s.yaml", FAST_WAN % ROTATING_PROPOSER[0]), "--no-trace", "--out", "out",
                           "--set", f"network.send_buffer={send_buffer}", "--set", "agents.client.workload.duration=2s")
-            return float(re.search(r"\bbatch_bytes: ([\d.]+)MB", (self.folder / "out/scenario.yaml").read_text())[1])
+            number, unit = re.search(r"\bbatch_bytes: (\d+)(B|kB|MB)", (self.folder / "out/scenario.yaml").read_text()).groups()
+            return int(number) / {"B": 1e6, "kB": 1e3, "MB": 1}[unit]
 
         self.assertLess(batch_megabytes("4MiB"), batch_megabytes("32MiB") / 2)
 
