@@ -104,6 +104,14 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
                         "an acknowledgement takes that long, so messages expire although they arrive");
 }
 
+/// The first timeout suits a receiver that keeps up. If it pauses, each of its senders adds a probe to its queue with
+/// every timeout. So if that many probes take far longer than `timeout`, the backoff needs fewer steps to outlast them.
+void derive_backoff_factor(ReliableOptions& options, const LayerEstimate& estimate, const Derivation& derivation) {
+  constexpr std::uint32_t kSteepFactor = 4;
+  if (derivation.given("factor") || derivation.given("timeout")) return;
+  if (estimate.queues().probes > repeated(options.timeout, kSteepFactor)) options.factor = Factor::of(kSteepFactor);
+}
+
 void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
   if (derivation.given("window_bytes") || options.follows_schedule()) return;
   __extension__ using Wide = unsigned __int128;
@@ -135,6 +143,7 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
   const LayerEstimate estimate(deployment);
   derive_exact_schedule(options, derivation);
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
+  derive_backoff_factor(options, estimate, derivation);
   derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
   derive_buffer("buffer", options.buffer, kMessagesMax, deployment, derivation);

@@ -87,7 +87,11 @@ Params<Options> retry_schedule_params() {
       .derived()
       .may_differ()
       .only_if("the timer is adaptive", has_adaptive_timer)
-      .add("factor", &Options::factor, "backoff: each further wait is longer by this factor", {.least = Factor::of(1)})
+      .add("factor", &Options::factor,
+           "backoff: each further wait is longer by this factor. If neither this nor `timeout` is given, it is 4 if a "
+           "receiver needs more than 4 times `timeout` for one message of each of its senders",
+           {.least = Factor::of(1)})
+      .derived()
       .may_differ()
       .add("cap", &Options::cap,
            "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
