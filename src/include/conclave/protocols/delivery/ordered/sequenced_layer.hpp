@@ -85,7 +85,7 @@ Params<Options> sequenced_params() {
       .derived()
       .add("history", &Options::history,
            "messages that a sender keeps per receiver and conversation or key, to answer NAKs. If not given, it is "
-           "raised to the messages that an agent offers within `patience` plus 16 round trips",
+           "raised to the messages that an agent offers within `patience` plus 64 times `retry`",
            {.least = 1, .most = 1u << 20})
       .derived()
       .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
