@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/derivation.hpp"
+#include "core/estimates/message_flows.hpp"
 #include "words/gossip/publishing_plan.hpp"
 
 namespace conclave {
@@ -124,14 +125,15 @@ const ParamTable& GossipSubOptions::params() {
           .add("validation_delay", &Self::validation_delay,
                "time from the first receipt of a message until it is delivered and forwarded")
           .add("validation_queue", &Self::validation_queue,
-               "maximum number of messages in validation; copies of further ones are dropped. If not set, 1024 with "
-               "`transport: tcp`, and otherwise unlimited",
+               "maximum number of messages in validation; copies of further ones are dropped. go-libp2p uses 1024. If "
+               "not set, unlimited, or with `transport: tcp` enough for all that the workloads offer",
                {.least = 1})
           .derived()
           .only_if("validation_delay is not 0s")
           .add("outbound_queue", &Self::outbound_queue,
                "maximum number of copies that wait for one peer behind a stream buffer of 256 KiB; further ones are "
-               "dropped. If not set, 32 with `transport: tcp`, and otherwise unlimited",
+               "dropped. go-libp2p uses 32. If not set, unlimited, or with `transport: tcp` enough for all that the "
+               "workloads offer",
                {.least = 1})
           .derived()
           .add("outbound_timeout", &Self::outbound_timeout,
@@ -174,9 +176,12 @@ void derive_gossipsub(GossipSubOptions& options, const Deployment& deployment, D
 
   const PathEstimate path = path_among_members(deployment).all_at_once();
   if (path.initial_window > 0) {  // the transport is TCP
-    if (!options.outbound_queue) options.outbound_queue = kLibp2pOutboundQueue;
-    if (!options.validation_queue && options.validation_delay > Duration::zero())
-      options.validation_queue = kLibp2pValidations;
+    const auto derive_queue = [&](std::string_view option, std::optional<std::uint32_t>& size, std::uint32_t least) {
+      if (!size) derive_buffer(option, size.emplace(least), UINT32_MAX, deployment, derivation);
+    };
+    derive_queue("outbound_queue", options.outbound_queue, kLibp2pOutboundQueue);
+    if (options.validation_delay > Duration::zero())
+      derive_queue("validation_queue", options.validation_queue, kLibp2pValidations);
   }
 
   const MessageEstimate copy{.bytes = largest_payload(deployment) + kGossipSubEnvelopeBytes, .signatures = 1};

@@ -37,6 +37,12 @@ agents:
   - { group: b, stack: [at_most_once, traffic] }
 faults: [{ link: reorder, probability: 20%, spread: 50ms }]
 """
+LOSSY_STREAM = """\
+agents:
+  - { group: a, stack: [fifo, traffic], traffic: { to: b }, workload: { requests: 30000, rate: 50000/s } }
+  - { group: b, stack: [fifo, traffic] }
+faults: [{ link: loss, probability: 10% }]
+"""
 BROADCASTS = """\
 platform: { star: { latency: 50ms } }
 agents: [{ group: replica, count: 4, stack: [bracha], workload: { requests: 1100, every: 100us } }]
@@ -94,6 +100,13 @@ class Buffers(LoadTest):
     def test_concurrent_publications_are_delivered(self):
         self.assert_complete(PUBLICATIONS % ("coded", 1500), 1500)
         self.assert_complete(PUBLICATIONS % ("push_pull", 12_000), 12_000)
+
+    def test_a_burst_of_publications_is_delivered_over_tcp(self):
+        scenario = (PUBLICATIONS % ("gossipsub", 400)).replace("payload: 100B", "payload: 1kB, start: 3s")
+        self.assert_complete(scenario + "network: { transport: tcp }\n", 400)
+
+    def test_a_fast_stream_keeps_its_messages_for_repairs(self):
+        self.assert_complete(LOSSY_STREAM, 30_000)
 
     def test_a_stated_buffer_still_drops(self):
         result = self.run_json(self.write("s.yaml", BURST), "--no-trace",

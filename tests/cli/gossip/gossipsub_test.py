@@ -229,7 +229,8 @@ class Queues(GossipSubTest):
 
     def test_under_tcp_a_slow_peer_gets_recent_messages_instead_of_a_growing_backlog(self):
         # The link of peer[1] carries half of the messages. At 80 ms each, the buffer and 32 more copies take 3.7 s.
-        scenario = peers(2, None, {"mcache_gossip": 0}, {"messages": 1000, "every": "40ms", "payload": "20kB"}, "90s",
+        libp2p = {"mcache_gossip": 0, "outbound_queue": 32}
+        scenario = peers(2, None, libp2p, {"messages": 1000, "every": "40ms", "payload": "20kB"}, "90s",
                          network={"transport": "tcp"}, faults=[{"link": "bandwidth", "agents": "peer[1]", "limit": "2Mbps"}])
         bounded = self.result(scenario, code=CHECK_FAILED)["outcome"]["gossip"]
         unbounded = self.result(scenario, "--set", "agents.peer.gossipsub.outbound_queue=1000")["outcome"]["gossip"]
@@ -242,7 +243,7 @@ class Queues(GossipSubTest):
     def test_under_tcp_a_busy_subscriber_fills_the_queue_of_its_publisher(self):
         # With IHAVE, a dropped copy can enter the queue again seconds later, and its latency then includes that time.
         agents = [{"group": "publisher", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"k_out": {"k": 1}},
-                   "gossipsub": {"mcache_gossip": 0},
+                   "gossipsub": {"mcache_gossip": 0, "outbound_queue": 32},
                    "workload": {"every": "20ms", "duration": "10s", "start": "3s", "payload": "200kB"}},
                   {"group": "subscriber", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"},
                    "handling": "100ms"}]
@@ -252,7 +253,7 @@ class Queues(GossipSubTest):
         self.assertLess(outcome["latency_ns"]["worst"], 6 * S)  # 32 copies, the buffers and control messages, at 100 ms each
 
     def test_under_tcp_one_slow_link_does_not_fill_the_queues_for_fast_peers(self):
-        member = {"stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"}}
+        member = {"stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"}, "gossipsub": {"outbound_queue": 32}}
         agents = [member | {"group": "publisher", "count": 1, "overlay": {"random_regular": {"degree": 4}},
                             "workload": {"requests": 200, "every": "10ms", "start": "2s", "payload": "50kB"}},
                   member | {"group": "fast", "count": 4},
