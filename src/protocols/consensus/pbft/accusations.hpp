@@ -11,7 +11,7 @@
 //   a request in a proposal that the data context refuses       invalid proposal           only with the same context
 //   a batch that is not the proposed one                        invalid proposal           no: who put them together?
 //   a VIEW-CHANGE or NEW-VIEW whose proofs prove nothing        invalid certificate        yes, from it
-//   a short NEW-VIEW that its view changes do not justify       invalid certificate        no: it only names them
+//   a short NEW-VIEW that its view changes do not justify       invalid certificate        yes, from it and them
 //   a state or checkpoint without a proof                       invalid certificate        no
 //   another replica's statement, sent as one's own              replay                     no
 //   a signature that does not fit                               invalid signature          no

@@ -18,7 +18,13 @@ PbftGroup group_of(AgentId signer, Court& court) {
 
 const bool enacted = Law::add<PbftProposal>() && Law::add<PbftPrePrepare>() && Law::add<PbftPrepare>() &&
                      Law::add<PbftCommit>() && Law::add<PbftCheckpoint>() && Law::add<PbftViewChange>() &&
-                     Law::add<PbftNewView>() && Law::add<PbftShortNewView>() && Law::add<PbftPrepared>();
+                     Law::add<PbftNewView>() && Law::add<PbftShortNewView>() && Law::add<PbftPrepared>() &&
+                     Law::add<PbftNewViewEvidence>();
+
+bool may_justify(const PbftViewChange& change, std::uint64_t view, const PbftGroup& group, Crypto& crypto) {
+  return change.view == view && group.replicas.contains(change.signature.signer) &&
+         crypto.verify(change, change.signature.signer) && valid(change, group, crypto);
+}
 
 }  // namespace
 
@@ -54,8 +60,7 @@ bool valid(const PbftViewChange& change, const PbftGroup& group, Crypto& crypto)
 bool valid(const PbftNewView& news, const PbftGroup& group, Crypto& crypto) {
   VoteSet voters;
   for (const PbftViewChangePtr& change : news.view_changes) {
-    if (!change || change->view != news.view || !group.replicas.contains(change->signature.signer)) return false;
-    if (!crypto.verify(*change, change->signature.signer) || !valid(*change, group, crypto)) return false;
+    if (!change || !may_justify(*change, news.view, group, crypto)) return false;
     voters.add(group.replicas.rank(change->signature.signer), group.replicas.count);
   }
   return voters.count() >= group.quorum && proposes_as_obliged(news, group, crypto);
@@ -66,6 +71,12 @@ bool well_formed(const PbftShortNewView& news, const PbftGroup& group) {
   for (std::size_t i = 0; i < names.size(); i++)
     if (!group.replicas.contains(names[i].signer) || (i > 0 && names[i].signer <= names[i - 1].signer)) return false;
   return names.size() >= group.quorum;
+}
+
+bool has_signed_proposals(const PbftShortNewView& news, const PbftGroup& group, Crypto& crypto) {
+  return std::ranges::all_of(news.proposals, [&](const PbftProposalPtr& proposal) {
+    return proposal && proposal->view == news.view && crypto.verify(*proposal, group.primary(news.view));
+  });
 }
 
 bool proposes_as_obliged(const PbftNewView& news, const PbftGroup& group, Crypto& crypto) {
@@ -149,7 +160,31 @@ bool PbftNewView::forbidden(AgentId signer, Court& court) const {
 
 bool PbftShortNewView::forbidden(AgentId signer, Court& court) const {
   const PbftGroup group = group_of(signer, court);
-  return signer != group.primary(view) || !well_formed(*this, group);
+  return signer != group.primary(view) || !well_formed(*this, group) ||
+         !has_signed_proposals(*this, group, court.crypto());
+}
+
+/// Each view change must be one that the NEW-VIEW names, in the same order, or an accuser could add an invalid one.
+bool PbftNewViewEvidence::signed_by(AgentId signer, Court& court) const {
+  if (!news || !court.crypto().verify(*news, signer)) return false;
+
+  auto name = news->view_changes.begin();
+  for (const PbftViewChangePtr& change : view_changes) {
+    if (!change) return false;
+    name = std::ranges::find(name, news->view_changes.end(), change->digest(), &PbftViewChangeName::digest);
+    if (name == news->view_changes.end()) return false;
+    ++name;
+  }
+  return true;
+}
+
+bool PbftNewViewEvidence::forbidden(AgentId signer, Court& court) const {
+  const PbftGroup group = group_of(signer, court);
+  for (const PbftViewChangePtr& change : view_changes)
+    if (!may_justify(*change, news->view, group, court.crypto())) return true;
+
+  const PbftNewView whole{.view = news->view, .view_changes = view_changes, .proposals = news->proposals};
+  return view_changes.size() == news->view_changes.size() && !proposes_as_obliged(whole, group, court.crypto());
 }
 
 }  // namespace conclave

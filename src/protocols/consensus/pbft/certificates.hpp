@@ -38,6 +38,8 @@ bool valid(const PbftNewView& news, const PbftGroup& group, Crypto& crypto);
 bool proposes_as_obliged(const PbftNewView& news, const PbftGroup& group, Crypto& crypto);
 /// It names a quorum of replicas in ascending order. Says nothing of the signature or of the named view changes.
 bool well_formed(const PbftShortNewView& news, const PbftGroup& group);
+/// The primary has signed each member of O for this view. A backup can check that without V.
+bool has_signed_proposals(const PbftShortNewView& news, const PbftGroup& group, Crypto& crypto);
 
 /// What a new view has to start from: section 4.4, "New-view messages".
 struct PbftObligation {

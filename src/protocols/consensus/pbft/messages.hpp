@@ -290,6 +290,22 @@ struct PbftShortNewView : RecordOf<PbftShortNewView> {
 };
 using PbftShortNewViewPtr = std::shared_ptr<const PbftShortNewView>;
 
+/// The evidence against a short NEW-VIEW, which is never sent. The primary has signed the digests of its view changes,
+/// so they bind it as if it had carried them. One invalid view change suffices, but wrong proposals need all of them.
+struct PbftNewViewEvidence : RecordOf<PbftNewViewEvidence> {
+  static constexpr std::string_view kName = "new_view_evidence";
+  PbftShortNewViewPtr news;
+  std::vector<PbftViewChangePtr> view_changes;  ///< They are in the order of their names.
+  static void fields(auto& self, auto& field) {
+    field("news", self.news);
+    field("view_changes", self.view_changes);
+  }
+  /// Requires the NEW-VIEW.
+  Pledge pledge() const { return news->pledge(); }
+  bool signed_by(AgentId signer, Court& court) const;
+  bool forbidden(AgentId signer, Court& court) const;
+};
+
 // Recovery.
 
 /// Sent instead of repeating a large VIEW-CHANGE: the sender has one for this view. A replica that lacks it fetches it.

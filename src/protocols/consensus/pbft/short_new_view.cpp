@@ -8,7 +8,8 @@
 //      |                            | checks O against V, enters the view
 //
 // Safety is that of view_change.cpp: a backup enters the view only with the whole of V, each member verified. A primary
-// that names view changes which nobody can supply is replaced when the view timer expires.
+// that names view changes which nobody can supply is replaced when the view timer expires, like a silent one. Any other
+// invalid NEW-VIEW convicts its primary, as a full one does.
 
 #include <algorithm>
 #include <utility>
@@ -34,7 +35,7 @@ PbftShortNewView Pbft::shorten(const PbftNewView& news) {
 PbftViewChangePtr* Pbft::Assembly::place_of(const PbftViewChange& change) {
   const std::vector<PbftViewChangeName>& names = news->view_changes;
   const auto name = std::ranges::lower_bound(names, change.signature.signer, {}, &PbftViewChangeName::signer);
-  if (name == names.end() || name->signer != change.signature.signer || change.view != news->view) return nullptr;
+  if (name == names.end() || name->signer != change.signature.signer) return nullptr;
   PbftViewChangePtr& place = found[static_cast<std::size_t>(name - names.begin())];
   return !place && name->digest == change.digest() ? &place : nullptr;
 }
@@ -70,6 +71,12 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
   }
 
   if (assembly.missing == 0) return finish_assembly(view, news->view, out);
+  // The missing view changes may never come, so the rest of the message is checked now.
+  if (!has_signed_proposals(*news, group_, view.crypto)) {
+    assemblies_.erase(news->view);
+    return accuse(Offence::invalid_certificate, leader, news->pledge(), {body}, true, out);
+  }
+
   // Missing view changes may just be slower than the primary's message.
   if (assemblies_.size() == 1) out.set_timer({kPbftAssemblyTimer}, resend_timer_.period() / 8);
 }
@@ -90,12 +97,16 @@ void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) 
       PbftNewView{.view = number, .view_changes = std::move(assembly.found), .proposals = assembly.news->proposals});
 
   if (!proposes_as_obliged(*news, group_, view.crypto))
-    return accuse(Offence::invalid_certificate, group_.primary(number), assembly.news->pledge(), {assembly.news}, false,
-                  out);
+    return accuse_of_new_view(assembly.news, news->view_changes, out);
 
   leave_view(view);
   if (view.disk) store_new_view(view, news, assembly.news, out);
   enter_view(view, news, assembly.news, out);
+}
+
+void Pbft::accuse_of_new_view(const PbftShortNewViewPtr& news, std::vector<PbftViewChangePtr> named, Outbox& out) {
+  const RecordPtr evidence = share(PbftNewViewEvidence{.news = news, .view_changes = std::move(named)});
+  accuse(Offence::invalid_certificate, group_.primary(news->view), news->pledge(), {evidence}, true, out);
 }
 
 /// Asks a peer first, so that the primary does not have to serve all backups. Only the primary is sure to have V.
@@ -143,10 +154,17 @@ void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewCh
 
 void Pbft::on_view_changes(const View& view, AgentId from, const PbftViewChanges& answer, Outbox& out) {
   for (const PbftViewChangePtr& change : answer.view_changes) {
-    const auto assembly = change ? assemblies_.find(change->view) : assemblies_.end();
-    if (assembly == assemblies_.end() || !assembly->second.place_of(*change)) continue;
-    if (accusations_.verify(view, from, change, change->signature.signer, out) && valid(*change, group_, view.crypto))
+    const auto awaits_it = [&](auto& each) { return change && each.second.place_of(*change) != nullptr; };
+    const auto assembly = std::ranges::find_if(assemblies_, awaits_it);
+    if (assembly == assemblies_.end()) continue;
+
+    if (change->view == assembly->first && accusations_.verify(view, from, change, change->signature.signer, out) &&
+        valid(*change, group_, view.crypto)) {
       assemble(view, change, out);
+    } else {
+      accuse_of_new_view(assembly->second.news, {change}, out);
+      assemblies_.erase(assembly);
+    }
   }
 }
 
