@@ -5,7 +5,10 @@ seed: 1
 platform: { star: { hosts: 130, latency: 500us, bandwidth: 10737Mbps } }
 crypto: { signatures: modelled }
 agents:
-  - { group: replica, count: 128, stack: [pbft], pbft: { batch: 400, batch_delay: 10ms, reply: 1KiB, view_timeout: 10s, resend: 10s } }
+  - group: replica
+    count: 128
+    stack: [pbft]
+    pbft: { batch: 400, batch_delay: 10ms, reply: 1KiB, view_timeout: 10s, resend: 10s, certificates: list, new_view: full }
   - { group: client, count: 2, stack: [consensus_client], consensus_client: { outstanding: 400, retry: 10s }, workload: { requests: 10000, every: 1us, payload: 1KiB } }
 stop_at: 600ms
 checks: [agreement, validity]

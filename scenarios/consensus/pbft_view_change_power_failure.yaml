@@ -3,7 +3,7 @@
 title: PBFT restarts from its disks after a view change
 seed: 1
 agents:
-  - { group: replica, count: 4, stack: [pbft], pbft: { new_view: digests }, disk: { sync: 1ms } }
+  - { group: replica, count: 4, stack: [pbft], disk: { sync: 1ms } }
   - { group: client, stack: [consensus_client], workload: { requests: 20, every: 400ms } }
 faults:
   - { behaviour: crash, agents: "replica[0]", at: 500ms }

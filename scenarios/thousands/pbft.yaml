@@ -1,11 +1,10 @@
 # 1,000 PBFT replicas in 21 regions, of which 100 are Byzantine. The primary crashes after the first request. No timer is set.
-# With signature lists and a full NEW-VIEW, the view change alone would send tens of gigabytes.
 title: 1,000 PBFT replicas replace a crashed primary
 seed: 1
 platform: { file: ../../platforms/wan_21_regions.xml }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
-  - { group: replica, count: 1000, stack: [pbft], handling: 2us, pbft: { certificates: combined, new_view: digests } }
+  - { group: replica, count: 1000, stack: [pbft], handling: 2us }
   - group: client
     count: 1
     stack: [consensus_client]

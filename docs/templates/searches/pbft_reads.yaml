@@ -1,11 +1,11 @@
-# Reads that bypass the log, and the short form of view changes. Checkpoints are rarer, so new views repeat more slots.
+# Reads that bypass the log, and the view change of the paper. Checkpoints are rarer, so new views repeat more slots.
 x-components: [pbft]
 platform: { star: { latency: 5ms } }
 agents:
   - group: replica
     count: 4
     stack: [pbft]
-    pbft: { checkpoint: 6, window: 12, batch: 1, certificates: combined, new_view: digests }
+    pbft: { checkpoint: 6, window: 12, batch: 1, certificates: list, new_view: full }
   - group: client
     count: 2
     stack: [consensus_client]

@@ -3,8 +3,7 @@ platform: { star: { latency: 5ms } }   # or { file: platforms/wan_5_regions.xml 
 agents:
   - group: replica
     count: 7
-    stack: [pbft]   # or hotstuff, tendermint, simplex, mysticeti, without the next line
-    pbft: { certificates: combined, new_view: digests }   # short view changes for large groups
+    stack: [pbft]   # or hotstuff, tendermint, simplex, mysticeti
   - { group: client, stack: [consensus_client], workload: { rate: 2/s, duration: 10s } }
 faults:   # seven replicas tolerate two faulty ones
   - { behaviour: crash, agents: "replica[leader]", at: 2s }

@@ -37,8 +37,6 @@ def systems(n: int, duration: float) -> dict[str, System]:
 
     client, posts = user("consensus_client", 0.5, replicas="node", outstanding=500), poisson(n / 2, duration, 500)
     found = {protocol.name: system("requests", ["agreement"], [protocol.name], client) for protocol in PROTOCOLS}
-    if n > 64:  # the original view change sends O(n^3) signatures
-        found["pbft"].agents[0]["pbft"] = {"certificates": "combined", "new_view": "digests"}
     for order in ("fifo", "causal"):
         found[order] = system("messages", ["no_duplication", f"{order}_order"], ["exactly_once", order, "traffic"],
                               traffic={"pattern": "random"}, workload=poisson(1, duration, 500))

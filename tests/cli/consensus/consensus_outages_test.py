@@ -116,9 +116,9 @@ class Stalls(OutageTest):
                                faults=[crash(0, 15.3)], stop_at="100s", checks=["agreement"])
             return [note for note in self.drain(content)["notes"] if "filled the" in note]
 
-        note, = notes()
+        note, = notes(certificates="list", new_view="full")
         self.assertRegex(note, r"`new_view` messages filled the uplink of replica\[1\] .*combined` and `new_view: digests`")
-        self.assertEqual([], notes(certificates="combined", new_view="digests"))
+        self.assertEqual([], notes())
 
 
 class Mysticeti(ConsensusTest):

@@ -6,7 +6,7 @@ import unittest
 from consensus_support import COSTS, ConsensusTest, scenario
 from sizes import count, in_both_sizes, only_in_full
 
-COMPACT = {"certificates": "combined", "new_view": "digests"}
+PAPER = {"certificates": "list", "new_view": "full"}
 BEHAVIOURS = {"silent": {"behaviour": "silent"}, "no_proposals": {"behaviour": "withhold", "when": {"role": "proposal"}}}
 
 
@@ -24,19 +24,25 @@ class ViewChange(ConsensusTest):
         return result
 
     def test_each_of_64_replicas_gets_one_new_view(self):
-        result = self.replace_primary(primary_crash(64, 50, stop_at="20s"))
+        for options, kind in ({}, "short_new_view"), (PAPER, "new_view"):
+            result = self.replace_primary(primary_crash(64, 50, options=options, stop_at="20s"))
+            self.assertEqual(63 * 63, result["sent"]["view_change"])
+            self.assertIn(kind, result["sent"])
         self.assertEqual(63, result["sent"]["new_view"])
-        self.assertEqual(63 * 63, result["sent"]["view_change"])
+
+    def test_a_large_group_needs_no_options(self):
+        result = self.replace_primary(primary_crash(100, 20, crypto=COSTS))
+        self.assertLess(result["performance"]["latency_ns"]["max"], 5e9)
 
     @only_in_full
     def test_100_replicas_with_a_full_log_and_the_cost_of_signatures(self):
-        result = self.replace_primary(primary_crash(100, 127, crypto=COSTS, stop_at="300s"))
+        result = self.replace_primary(primary_crash(100, 127, options=PAPER, crypto=COSTS, stop_at="300s"))
         self.assertEqual(99, result["sent"]["new_view"])
 
     def test_each_option_shortens_the_messages(self):
         plain, combined, digests, both = (
             self.replace_primary(primary_crash(31, 50, options=options, crypto=COSTS))["bytes"]
-            for options in ({}, {"certificates": "combined"}, {"new_view": "digests"}, COMPACT))
+            for options in (PAPER, {"new_view": "full"}, {"certificates": "list"}, {}))
         self.assertLess(combined, plain / 3)
         self.assertLess(digests, plain * 0.75)
         self.assertLess(both, min(combined, digests))
@@ -44,16 +50,16 @@ class ViewChange(ConsensusTest):
     @in_both_sizes
     def test_lost_view_changes_and_new_views_are_fetched(self):
         loss = {"link": "loss", "probability": "10%", "kinds": ["view_change", "new_view", "short_new_view"]}
-        for options, seed in itertools.product(({}, {"new_view": "digests"}, COMPACT), range(count(1, 3))):
+        for options, seed in itertools.product((PAPER, {"certificates": "list"}, {}), range(count(1, 3))):
             with self.subTest(options=options, seed=seed):
                 content = primary_crash(25, 30, [loss], options=options, star={"bandwidth": "100Mbps"}, seed=seed)
                 result = self.replace_primary(content)
                 self.assertEqual(1, result["consensus"]["rounds"][-1]["confidence"])
-                self.assertEqual("new_view" in options, "view_changes" in result["sent"])
+                self.assertEqual("new_view" not in options, "view_changes" in result["sent"])
 
     def test_large_view_changes_that_a_partition_lost_are_announced_and_sent_once(self):
         cut = {"link": "partition", "between": ["replica[0..12]", "replica[13..24]"], "from": "3s", "until": "20s"}
-        result = self.replace_primary(primary_crash(25, 30, [cut], star={"bandwidth": "100Mbps"}))
+        result = self.replace_primary(primary_crash(25, 30, [cut], options=PAPER, star={"bandwidth": "100Mbps"}))
         self.assertLess(result["sent"]["view_change"], 2 * 24 * 24)
         self.assertIn("view_change_notice", result["sent"])
 
@@ -61,8 +67,8 @@ class ViewChange(ConsensusTest):
         def warnings(**options):
             content = primary_crash(100, 127, options={"view_timeout": "2s", **options}, stop_at="50ms")
             return self.simulate({**content, "faults": []})["warnings"]
-        self.assertIn("extend_view_timeout", "".join(warnings()))
-        self.assertNotIn("view_timeout", "".join(warnings(extend_view_timeout=True) + warnings(**COMPACT)))
+        self.assertIn("extend_view_timeout", "".join(warnings(**PAPER)))
+        self.assertNotIn("view_timeout", "".join(warnings(extend_view_timeout=True, **PAPER) + warnings()))
 
 
 class RepeatedViewChanges(ConsensusTest):
@@ -81,7 +87,7 @@ class RepeatedViewChanges(ConsensusTest):
         self.assertLess(result["sent"]["status"], 8 * 4 * 23 * 30)
 
     def test_lost_new_views_are_fetched_from_those_peers(self) -> None:
-        loss = {"link": "loss", "kinds": ["new_view"], "senders": "replica[8]", "receivers": "replica[12..30]"}
+        loss = {"link": "loss", "kinds": ["short_new_view"], "senders": "replica[8]", "receivers": "replica[12..30]"}
         result = self.faulty_primaries("silent", loss)
         self.assertEqual(8, result["consensus"]["highest_view"])
 

@@ -80,7 +80,8 @@ class Shrink(ScaleTest):
 class Reading(ScaleTest):
     def test_a_stall_that_outlasts_the_run_gets_its_note(self):
         scenario = {"platform": star(41, "20ms", bandwidth="2Mbps"),
-                    "agents": [{"group": "replica", "count": 40, "stack": ["pbft"]},
+                    "agents": [{"group": "replica", "count": 40, "stack": ["pbft"],
+                                "pbft": {"certificates": "list", "new_view": "full"}},
                                {"group": "client", "count": 1, "stack": ["consensus_client"],
                                 "workload": {"arrivals": "poisson", "rate": "5/s", "duration": "6s"}}],
                     "faults": [{"behaviour": "crash", "agents": "replica[0]", "at": "3s"}],

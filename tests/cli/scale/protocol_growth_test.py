@@ -6,7 +6,7 @@ import unittest
 from sizes import count, in_both_sizes
 from support import OK, CliTest
 
-SHORT = {"certificates": "combined", "new_view": "digests"}
+PAPER = {"certificates": "list", "new_view": "full"}
 CRASH = [{"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}]
 # The group that a user enlarges. Each Maelstrom node is a process, so that cost is the program's.
 GROUPS = {"auction": "bidder", "coded": "replica", "consensus": "replica", "delivery": "peer", "gossip": "peer",
@@ -39,7 +39,7 @@ class Growth(CliTest):
 
     def test_validate_names_the_remedy_which_ends_the_note(self):
         for large, remedy, remedied in (
-                (consensus("pbft", 120, CRASH), "new_view: digests", consensus("pbft", 1000, CRASH, **SHORT)),
+                (consensus("pbft", 120, CRASH, **PAPER), "new_view: digests", consensus("pbft", 1000, CRASH)),
                 (consensus("tendermint", 1000, silent("0..99")), "99 successive rounds",
                  consensus("tendermint", 1000, silent("900..999"))),
                 (consensus("mysticeti", 400), "fewer validators", consensus("mysticeti", 100)),
@@ -47,7 +47,7 @@ class Growth(CliTest):
             with self.subTest(remedy):
                 self.assertIn(remedy, self.said(large, "validate"))
                 self.assertNotIn("very slow", self.said(remedied, "validate"))
-        self.assertNotIn("very slow", self.said(consensus("pbft", 1000), "validate"))
+        self.assertNotIn("very slow", self.said(consensus("pbft", 1000, **PAPER), "validate"))
 
     def test_causal_order_among_many_silent_receivers_gets_the_note(self):
         # Each of 10,000 agents stores 24 bytes for each of the 20 messages to each of 500 crashed ones.
@@ -63,7 +63,7 @@ class Growth(CliTest):
                                  ({"link": "loss", "probability": "1%"}, False),
                                  ({"link": "jitter", "mean": "1ms"}, False)):
             with self.subTest(fault):
-                self.assertEqual("very slow" in self.said(consensus("pbft", 120, [fault]), "validate"), is_likely)
+                self.assertEqual("very slow" in self.said(consensus("pbft", 120, [fault], **PAPER), "validate"), is_likely)
 
     def test_many_programs_get_the_note(self):
         self.expect(OK, self.conclave("new", "scenario", "maelstrom"))

@@ -3,7 +3,7 @@ title: a new primary that forgets a decision
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:
-  - { group: replica, count: 4, stack: [pbft], pbft: { view_timeout: 500ms, resend: 200ms } }
+  - { group: replica, count: 4, stack: [pbft], pbft: { view_timeout: 500ms, resend: 200ms, new_view: full } }
   - group: client
     count: 1
     stack: [consensus_client]

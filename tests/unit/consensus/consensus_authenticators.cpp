@@ -158,7 +158,7 @@ TEST_CASE("authenticators per decision grow as in HotStuff's table 1: leader fai
     const bool many = leaders == Leaders::f_fail;
     CHECK(std::abs(growth(protocol, leaders, many ? 16 : 4, many ? 128 : 256).exponent - exponent) < 0.2);
   };
-  const std::string pbft = "pbft{view_timeout=1s, resend=1000h}";
+  const std::string pbft = "pbft{view_timeout=1s, resend=1000h, certificates=list, new_view=full}";
   const std::string tendermint = "tendermint{gossip=1000h}";
   const std::string hotstuff = "hotstuff{resend=1000h}";
   check(pbft, Leaders::one_fails, 3);

@@ -288,8 +288,8 @@ TEST_CASE("chaos: pbft with macs") {
   play_all("pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8, commits=macs}");
 }
 
-TEST_CASE("chaos: pbft with combined certificates and short new views") {
-  play_all("pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8, certificates=combined, new_view=digests}");
+TEST_CASE("chaos: pbft with the certificates and new views of the paper") {
+  play_all("pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8, certificates=list, new_view=full}");
 }
 
 TEST_CASE("chaos: hotstuff") {
@@ -386,7 +386,7 @@ TEST_CASE("chaos: pbft with disks") {
   play_all(fmt::format("disk{{sync=8ms}}, {}", kPbft), Faults::byzantine, ", read_only=50%");
   play_all(
       "disk{sync=8ms}, pbft{view_timeout=200ms, resend=50ms, checkpoint=2, window=4, commits=macs, "
-      "certificates=combined, new_view=digests}");
+      "certificates=list, new_view=full}");
 }
 
 TEST_CASE("chaos: hotstuff with disks") {

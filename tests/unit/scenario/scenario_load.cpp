@@ -142,8 +142,8 @@ agents:
       window: 256
       view_timeout: 2s
       resend: 500ms
-      certificates: list
-      new_view: full
+      certificates: combined
+      new_view: digests
       commits: signatures
       mac: 0ns
       backoff: 2

@@ -67,11 +67,11 @@ const ParamTable& Pbft::Options::params() {
           .derived()
           .may_differ()
           .add("certificates", &Options::certificates,
-               "form of a prepared certificate or checkpoint proof: a list with one signature per voter, or one "
-               "combined signature")
+               "form of a prepared certificate or checkpoint proof: a list with one signature per voter, as in the "
+               "paper, or one combined signature")
           .add("new_view", &Options::new_view,
-               "whether a NEW-VIEW carries its view changes in `full` or names them by `digests`; backups then fetch "
-               "those that they lack")
+               "whether a NEW-VIEW carries its view changes in `full`, as in the paper, or names them by `digests`; "
+               "backups then fetch those that they lack")
           .add("commits", &Options::commits, "how commits are authenticated: by a signature, or by a MAC per receiver")
           .add("mac", &Options::mac, "time to create or verify one MAC")
           .only_if("commits is macs"));
@@ -107,6 +107,10 @@ PbftViewChangeCost view_change_with_full_log(const Pbft::Options& options, const
                                        deployment.group.agents.count);
 }
 
+bool has_short_view_changes(const Pbft::Options& options) {
+  return options.certificates == ProofForm::combined && options.new_view == NewViewForm::digests;
+}
+
 /// Notes the cubic size of a view change, if one is likely: the first primary has a fault, the replicas without
 /// faults are no quorum, or the network disconnects agents.
 void note_large_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
@@ -115,7 +119,7 @@ void note_large_view_change(const Pbft::Options& options, const Deployment& depl
       "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`";
   const AgentRange replicas = deployment.group.agents;
   const bool is_full = options.new_view != NewViewForm::digests;
-  if (!is_full && options.certificates != ProofForm::list) return;
+  if (has_short_view_changes(options)) return;
 
   const std::uint32_t n = replicas.count, quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
   const auto has_fault = [&](AgentId replica) { return !deployment.roster.planned_faults(replica).empty(); };
@@ -143,9 +147,11 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
 
   derivation.warn(
       "timer_too_short", "view_timeout",
-      fmt::format("is {}, but a view change with {} in the log needs at least {}. Set `extend_view_timeout: true`, or "
-                  "shorten the messages with `certificates: combined` and `new_view: digests`",
-                  text(options.view_timeout), counted(cost.slots, "slot"), text(rounded_up(needed))),
+      fmt::format("is {}, but a view change with {} in the log needs at least {}. Set `extend_view_timeout: true`{}",
+                  text(options.view_timeout), counted(cost.slots, "slot"), text(rounded_up(needed)),
+                  has_short_view_changes(options)
+                      ? ""
+                      : ", or shorten the messages with `certificates: combined` and `new_view: digests`"),
       {{"value_ns", options.view_timeout}, {"needed_ns", rounded_up(needed)}});
   return true;
 }

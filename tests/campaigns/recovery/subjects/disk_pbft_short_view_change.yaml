@@ -7,7 +7,7 @@ agents:
   - group: replica
     count: 4
     stack: [pbft]
-    pbft: { commits: macs, certificates: combined, new_view: digests }
+    pbft: { commits: macs }
     disk: { sync: 700us }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 2, every: 10s } }
   - { group: burst, count: 1, stack: [consensus_client], workload: { requests: 2, every: 1ms } }
