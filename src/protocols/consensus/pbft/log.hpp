@@ -62,6 +62,12 @@ class Ballots {
     static const VoteSet nobody;
     return nobody;
   }
+  /// The number of votes for the digest that has the most.
+  std::uint32_t most_votes() const {
+    std::uint32_t most = 0;
+    for (const Ballot& ballot : ballots_) most = std::max(most, ballot.voters.count());
+    return most;
+  }
   /// The votes for this digest, in order of rank.
   std::vector<VotePtr> votes(const Digest& digest) const {
     std::vector<VotePtr> chosen;
@@ -152,6 +158,15 @@ struct PbftSlot {
   /// True if nobody has proposed or voted for anything but this digest, as mostly.
   bool unanimous(const Digest& digest) const {
     return (!proposal || proposal->digest == digest) && prepares.unanimous(digest) && commits.unanimous(digest);
+  }
+
+  /// True if the slot needs no further prepare, or would need none with its proposal, which counts as one.
+  bool has_prepares(std::uint32_t quorum) const {
+    return (proposal ? prepares.voters(proposal->digest).count() : prepares.most_votes()) + 1 >= quorum;
+  }
+  /// True if the slot needs no further commit, or would need none with its proposal.
+  bool has_commits(std::uint32_t quorum) const {
+    return (proposal ? commits.voters(proposal->digest).count() : commits.most_votes()) >= quorum;
   }
 
   // In the current view.

@@ -367,6 +367,14 @@ struct PbftStatus : RecordOf<PbftStatus> {
   std::uint64_t highest = 0;  ///< slot of which it has heard
   std::uint64_t attempt = 0;  ///< moves on those who send what everyone has
   std::vector<Missing> missing;
+  // Each of these sets has a bit for each slot after `executed`, and refers to `view`.
+  std::uint32_t prepared = 0;   ///< The sender has enough prepares for these slots.
+  std::uint32_t committed = 0;  ///< The sender has enough commits for these slots.
+  std::uint32_t complete = 0;   ///< The sender has decided these slots, and has their batches.
+  /// True if the slot is in `slots`, which is one of the sets above.
+  bool lists(std::uint32_t slots, std::uint64_t sequence) const {
+    return sequence > executed && sequence - executed <= 32 && (slots >> (sequence - executed - 1) & 1U) != 0;
+  }
   static void fields(auto& self, auto& field) {
     field("view", self.view);
     field("active", self.active);
@@ -375,6 +383,9 @@ struct PbftStatus : RecordOf<PbftStatus> {
     field("highest", self.highest);
     field("attempt", self.attempt);
     field("missing", self.missing);
+    field("prepared", self.prepared);
+    field("committed", self.committed);
+    field("complete", self.complete);
   }
 };
 

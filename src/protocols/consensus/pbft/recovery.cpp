@@ -4,7 +4,7 @@
 //
 //   stuck replica                              each other replica
 //       |--- STATUS: view, executed, ... ----------->|
-//       |<-- its votes for later slots --------------|
+//       |<-- its votes for slots that lack them -----|
 //       |<-- its VIEW-CHANGE, if a view is due ------|
 //       |<-- DECISIONS, if it is in an earlier view -| (decisions.cpp)
 //       |<-- its CHECKPOINTs not yet stable ---------|
@@ -15,6 +15,8 @@
 // Large messages are repeated sparingly (pacing.hpp). Besides the primary only one replica passes them on, and not to a
 // replica that is known to hold them. A large VIEW-CHANGE is announced instead of repeated, and the replicas that lack
 // it fetch it.
+//
+// A replica that has the votes of its next slot and lacks the proposal asks just the primary and those few.
 //
 // After repeated failed views the period grows with the view timeout, and a replica that lacks only the NEW-VIEW asks
 // just the primary and those few. Otherwise retransmissions would be most of the messages of a long timeout.
@@ -43,6 +45,8 @@ namespace {
 
 /// Replicas that pass on small messages in answer to one STATUS, if f + 1 is more.
 constexpr std::uint64_t kHelpersMax = 3;
+/// After so many attempts to get a proposal from a few replicas, it asks all.
+constexpr std::uint64_t kAttemptsWithFewMax = 2;
 
 }  // namespace
 
@@ -90,13 +94,15 @@ void Pbft::ask_again(const View& view, Outbox& out) {
   // While the others go on without it, its first STATUS is only a query for their decisions.
   const bool repeats = !view_.active() && (log_.executed() <= executed_at_view_change_ + kSlotsAgainMax || attempt > 0);
   // With a quorum of view changes it lacks only the NEW-VIEW. A replica that lacks the quorum still asks all others.
-  const bool asks_few = view_timer_.awaits_new_view() && view_timer_.has_failed_repeatedly() && pacing_.paced() &&
-                        honest_witness(f_) > kHelpersMax && primary() != view.self && !restart_query_.open();
+  const bool lacks_new_view = view_timer_.awaits_new_view() && view_timer_.has_failed_repeatedly();
+  const bool asks_few = (lacks_new_view || (attempt < kAttemptsWithFewMax && lacks_only_proposal())) &&
+                        pacing_.paced() && honest_witness(f_) > kHelpersMax && primary() != view.self &&
+                        !restart_query_.open();
   if (!asks_few) {
     if (repeats) pacing_.broadcast_again(view, view.peers, view_change_again(view, attempt), stated_at_, out);
     return tell_status(view, out);
   }
-  std::vector<AgentId> sources = new_view_sources(view);
+  std::vector<AgentId> sources = helpers_of_attempt(view);
   std::erase_if(sources, [&](AgentId peer) { return pacing_.queued(view, peer, stated_at_); });
   if (sources.empty()) return;
   stated_at_ = view.now;
@@ -104,9 +110,15 @@ void Pbft::ask_again(const View& view, Outbox& out) {
   out.multicast(std::move(sources), current_status());
 }
 
-/// Returns the primary and the replicas whose turn it is to pass on a NEW-VIEW in answer to this attempt, in ascending
+bool Pbft::lacks_only_proposal() const {
+  const PbftSlot* next = log_.find(log_.executed() + 1);
+  return view_.active() && !checkpoints_.target() && next && !next->proposal && next->has_prepares(group_.quorum) &&
+         next->has_commits(group_.quorum);
+}
+
+/// Returns the primary and the replicas whose turn it is to pass on messages in answer to this attempt, in ascending
 /// order. It inverts turn_of(), and requires paced retransmissions and more than kHelpersMax witnesses.
-std::vector<AgentId> Pbft::new_view_sources(const View& view) const {
+std::vector<AgentId> Pbft::helpers_of_attempt(const View& view) const {
   const std::uint64_t attempt = resend_timer_.attempt();
   const auto helper_at = [&](std::uint64_t position) {
     return view.peers[(view.peers.rank(view.self) + 1 + rotation_.at(position)) % n_];
@@ -164,13 +176,27 @@ std::vector<PbftStatus::Missing> Pbft::missing_batches(std::size_t most) const {
   return missing;
 }
 
+/// Returns a STATUS that asks for the messages which the slots after `executed` lack.
+PbftStatus Pbft::status_after(std::uint64_t executed) const {
+  PbftStatus status{
+      .view = view_.number(), .active = view_.active(), .stable = low(), .executed = executed, .highest = executed};
+  for (std::uint64_t offset = 0; offset < kSlotsAgainMax; offset++) {
+    const PbftSlot* slot = log_.find(executed + 1 + offset);
+    if (!slot) continue;
+
+    const std::uint32_t bit = 1U << offset;
+    if (slot->has_prepares(group_.quorum)) status.prepared |= bit;
+    if (slot->has_commits(group_.quorum)) status.committed |= bit;
+    // Before the decision, a peer's copy of the proposal can still show that the primary has equivocated.
+    if (slot->committed && slot->decided_batch()) status.complete |= bit;
+  }
+  return status;
+}
+
 RecordPtr Pbft::current_status() const {
-  PbftStatus status{.view = view_.number(),
-                    .active = view_.active(),
-                    .stable = low(),
-                    .executed = log_.executed(),
-                    .highest = std::max(log_.accepted(), log_.executed()),
-                    .attempt = resend_timer_.attempt()};
+  PbftStatus status = status_after(log_.executed());
+  status.highest = std::max(log_.accepted(), log_.executed());
+  status.attempt = resend_timer_.attempt();
   if (!catch_up_.awaits_batches()) status.missing = missing_batches(kSlotsAgainMax);
   return share(std::move(status));
 }
@@ -258,15 +284,16 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
 
   for (auto& [sequence, slot] : log_.from(first)) {
     if (sequence >= first + kSlotsAgainMax) break;
-    if (pacing_.queued(view, to, slot.stated_at)) continue;
+    if (status.lists(status.complete, sequence) || pacing_.queued(view, to, slot.stated_at)) continue;
     const BatchPtr batch = slot.proposal ? slot.find_batch(slot.proposal->digest) : nullptr;
     const bool needed = batch && (pacing_.small(batch->bytes()) || !holds_proposal(sequence, slot));
     if (needed && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
       if (!slot.told_again) slot.told_again = share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch});
       out.send(to, slot.told_again);
     }
-    if (const auto& prepare = slot.prepares.of(self)) out.send(to, prepare);
-    if (slot.own_commit) out.send(to, on_the_wire(slot.own_commit, 1, out));
+    if (const auto& prepare = slot.prepares.of(self); prepare && !status.lists(status.prepared, sequence))
+      out.send(to, prepare);
+    if (slot.own_commit && !status.lists(status.committed, sequence)) out.send(to, on_the_wire(slot.own_commit, 1, out));
   }
 }
 
@@ -282,9 +309,9 @@ void Pbft::ask_for_laggard(const View& view, const PbftStatus& status, Outbox& o
   for (auto& [sequence, slot] : log_.after(status.executed)) {
     if (sequence > last) break;
     if (slot.prepared || (slot.proposal && slot.decided != slot.proposal->digest)) continue;
+    if (status.lists(status.committed, sequence)) continue;
     if (view.now - slot.stated_at < pacing_.period() / 2) return;
-    const RecordPtr query = share(PbftStatus{
-        .view = view_.number(), .active = true, .stable = low(), .executed = sequence - 1, .highest = sequence - 1});
+    const RecordPtr query = share(status_after(sequence - 1));
     return pacing_.broadcast_again(view, view.peers, query, std::exchange(slot.stated_at, view.now), out);
   }
 }
