@@ -25,3 +25,20 @@ class RepairTraffic(ConsensusTest):
             with self.subTest(kind):
                 loss = {"link": "loss", "kinds": [kind], "receivers": "replica[7]", "when": {"slot": 3}, "until": "200ms"}
                 self.assertLessEqual(self.messages(group("pbft", 40, 20, loss)) - calm, 3 * 40)
+
+    def test_the_end_of_a_loss_does_not_make_every_replica_ask_every_other(self):
+        loss = {"link": "loss", "probability": "1%", "until": "3s"}
+        for protocol in "pbft", "hotstuff", "simplex":
+            with self.subTest(protocol):
+                calm = self.messages(group(protocol, 100, 1))
+                self.assertLess(self.messages(group(protocol, 100, 1, loss)) - calm, 100 * 100 / 3)
+
+    def test_a_third_of_a_large_group_catches_up_with_an_idle_rest(self):
+        cut = {"link": "partition", "between": ["replica[0..20]", "replica[21..30]"], "until": "20s"}
+        for protocol in BYZANTINE:
+            with self.subTest(protocol):
+                self.messages(group(protocol, 31, 3, cut))
+
+
+if __name__ == "__main__":
+    unittest.main()

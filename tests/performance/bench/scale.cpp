@@ -37,6 +37,7 @@ Measurement faulty_decision(unsigned threads) {
              "faults:\n"
              "  - { link: loss, probability: 1% }\n"
              "  - { link: jitter, mean: 500us }\n"
+             "heal_at: 300ms\n"
              "checks: [agreement, validity, integrity, progress]\n",
              {}, threads)
       .messages();

@@ -66,7 +66,13 @@ void HotStuff::rejoin(const View& view, Outbox& out) const {
 }
 
 void HotStuff::on_reconnection_timer(const View& view, Outbox& out) {
-  if (reconnection_.on_timer(tree_.root().height, !service_.waiting(), out)) rejoin(view, out);
+  if (!reconnection_.on_timer(tree_.root().height, !service_.waiting(), out)) return;
+
+  // Only a leader needs an answer from everyone, because it collects their votes.
+  const std::uint64_t number = pacemaker_.view();
+  const AgentId current = leader(view, number), next = leader(view, number + 1);
+  if (current == view.self || next == view.self) return rejoin(view, out);
+  reconnection_.ask(view, share(HotStuffRejoin{.view = number}), {current, next}, out);
 }
 
 void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) {

@@ -389,6 +389,20 @@ struct PbftStatus : RecordOf<PbftStatus> {
   }
 };
 
+/// The position of a replica that has reconnected. A peer that is further answers with its own.
+struct PbftProbe : RecordOf<PbftProbe> {
+  static constexpr std::string_view kName = "pbft_probe";
+  std::uint64_t view = 0;
+  std::uint64_t executed = 0;
+  bool is_answer = false;
+  static void fields(auto& self, auto& field) {
+    field("view", self.view);
+    field("executed", self.executed);
+    field("is_answer", self.is_answer);
+  }
+  bool is_ahead_of(const PbftProbe& other) const { return view > other.view || executed > other.executed; }
+};
+
 // Catching up.
 
 /// Asks for the digests of the slots after `executed`, and for the checkpoint that moves the sender's window there.

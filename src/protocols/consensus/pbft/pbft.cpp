@@ -114,9 +114,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
       [&](const Start&) {
         if (restarts_from_disk(view)) return recover(view, out);
         if (view.now <= kStartOfRun) restart_query_.end_recovery();  // a twin starts with the others
-        if (!restart_query_.recovering()) return;
-        restart_query_.on_restart();
-        tell_status(view, out);
+        if (restart_query_.recovering()) ask_what_it_missed(view, out);
       });
   propose_waiting(view, out);
   if (view.disk) bound_log(view, out);
@@ -142,7 +140,8 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
   const bool handled =
       dispatch<PbftPrepare, PbftCommit, PbftMacCommit, PbftPrePrepare, PbftCheckpoint, PbftViewChange, PbftNewView,
                PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState, PbftShortNewView, PbftViewChangeNotice,
-               PbftViewChangeFetch, PbftViewChanges, PbftDecisions, PbftDecisionFetch, PbftBatchFetch, PbftBatches>(
+               PbftViewChangeFetch, PbftViewChanges, PbftDecisions, PbftDecisionFetch, PbftBatchFetch, PbftBatches,
+               PbftProbe>(
           *body,
           Overload{
               [&](const PbftPrepare&) { on_prepare(view, from, body, out); },
@@ -165,6 +164,7 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
               [&](const PbftDecisionFetch& fetch) { on_decision_fetch(view, from, fetch, out); },
               [&](const PbftBatchFetch& fetch) { on_batch_fetch(view, from, fetch, out); },
               [&](const PbftBatches& answer) { on_batches(view, from, answer, out); },
+              [&](const PbftProbe& probe) { on_probe(view, from, probe, out); },
           });
   if (!handled) hear_transfer(view, message, out);
 }
@@ -199,6 +199,10 @@ void Pbft::on_restart(const View& view, Outbox& out) {
   catch_up_.stop();
   if (transfer_) transfer_->restart();
   view_timer_.on_restart(view.now, out);
+  ask_what_it_missed(view, out);
+}
+
+void Pbft::ask_what_it_missed(const View& view, Outbox& out) {
   restart_query_.on_restart();
   tell_status(view, out);
 }
@@ -209,11 +213,18 @@ void Pbft::on_reconnected(const View& view, Outbox& out) {
   if (resend_timer_.running() && resend_timer_.attempt() > 0) watch(true, view, out);
 }
 
-/// A replica that was cut off asks as one that has restarted.
+/// A replica that was cut off asks as one that has restarted. That takes the votes of a quorum, so in a large group it
+/// first finds out whether it has missed anything.
 void Pbft::on_reconnection_timer(const View& view, Outbox& out) {
   if (!reconnection_.on_timer(log_.executed(), !resend_timer_.running(), out)) return;
-  restart_query_.on_restart();
-  tell_status(view, out);
+  if (ReconnectionWatch::asks_all(view)) return ask_what_it_missed(view, out);
+  reconnection_.ask(view, share(PbftProbe{.view = view_.number(), .executed = log_.executed()}), {primary()}, out);
+}
+
+void Pbft::on_probe(const View& view, AgentId from, const PbftProbe& probe, Outbox& out) {
+  const PbftProbe own{.view = view_.number(), .executed = log_.executed(), .is_answer = true};
+  if (!probe.is_answer && own.is_ahead_of(probe)) out.send(from, share(own));
+  if (probe.is_answer && probe.is_ahead_of(own) && reconnection_.take_answer()) ask_what_it_missed(view, out);
 }
 
 namespace {

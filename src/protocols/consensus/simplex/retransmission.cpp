@@ -132,7 +132,7 @@ void Simplex::rejoin(const View& view, Outbox& out) {
 
 void Simplex::on_reconnection_timer(const View& view, Outbox& out) {
   if (reconnection_.on_timer(chain_.root().height, !service_.waiting(), out))
-    out.broadcast(view.peers, share(status()));
+    reconnection_.ask(view, share(status()), {leader(view_)}, out);
 }
 
 }  // namespace conclave
