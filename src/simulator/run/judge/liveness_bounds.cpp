@@ -458,12 +458,13 @@ Duration LivenessBounds::leader_changes() const {
   return worst;
 }
 
-/// Any fault can cause one change, and replicas wait twice its time for a new leader that is faulty too.
+/// Replicas wait twice the time of a change for the new leader, and twice as long again for each further one. The time
+/// is that for a full log, which few changes have, so two for each faulty member suffice.
 Duration LivenessBounds::slow_leader_changes() const {
   Duration worst{};
   if (fault_windows(scenario_).empty()) return worst;
-  for (const GroupSection& section : scenario_.groups) {
-    const Group& group = *scenario_.roster.find(section.name);
+  for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
+    const Group& group = scenario_.roster.groups()[i];
     const auto leader_change = promises_of(group.protocol).leader_change;
     if (!leader_change) continue;
 
@@ -471,8 +472,13 @@ Duration LivenessBounds::slow_leader_changes() const {
     if (!options) continue;
     const Duration each = leader_change(
         *options, {.roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate_});
-    if (each > timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout))
-      worst = std::max(worst, repeated(each, std::uint64_t{2} * std::max(faulty_members(scenario_, section), 1U)));
+    if (each <= timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout)) continue;
+
+    const FailedViews views = views_of_faulty_leaders(scenario_, i);
+    const std::uint64_t waits =
+        std::min(views.timeouts, std::uint64_t{2} * faulty_members(scenario_, scenario_.groups[i]));
+    const bool may_change = views.count > 0 || views.may_replace_honest_leader;
+    if (may_change) worst = std::max(worst, repeated(each, std::max<std::uint64_t>(waits, 2)));
   }
   return worst;
 }

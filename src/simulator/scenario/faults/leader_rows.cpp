@@ -78,6 +78,27 @@ class FaultyLeaders {
     return changes_per_leader * std::min(count(), std::accumulate(rows.begin(), rows.end(), unidentified_));
   }
 
+  /// True if the group replaces only faulty leaders. A few lost or late messages do not end a view, because they are
+  /// repeated several times within its timeout.
+  bool keeps_honest_leader(const Scenario& scenario) const {
+    constexpr double kHarmlessProbabilityMost = 0.05;
+    const auto is_harmless = [](const LinkFault& fault) {
+      return fault.probability.value() <= kHarmlessProbabilityMost;
+    };
+    return !traits_.rotates_leader && !traits_.rounds_per_slot && unidentified_ + unlucky_leaders_ == 0 &&
+           is_tolerated(count()) && scenario.outages.empty() && std::ranges::all_of(scenario.link_faults, is_harmless);
+  }
+
+  /// The number of views before the first honest leader. A protocol can count its views from 0 or from 1.
+  std::uint64_t first_row(const LeaderOrder& order) const {
+    const auto row_from = [&](std::uint64_t first) {
+      std::uint64_t row = 0;
+      while (row < count() && is_faulty(order.leader(first + row, 1))) row++;
+      return row;
+    };
+    return std::max(row_from(0), row_from(1));
+  }
+
   /// A crashed replica is never elected, so all that crash at one time cost one election.
   std::uint64_t most_elections(const Scenario& scenario) const {
     std::vector<bool> electable = by_rank_;
@@ -98,6 +119,8 @@ class FaultyLeaders {
     std::uint64_t views = 0;
   };
 
+  bool is_faulty(AgentId id) const { return group_.agents.contains(id) && by_rank_[group_.agents.rank(id)]; }
+
   bool is_tolerated(std::uint64_t faulty) const {
     return (traits_.quorum == QuorumRule::majority ? 2U : 3U) * faulty < group_.agents.count;
   }
@@ -116,7 +139,7 @@ class FaultyLeaders {
   std::vector<Turn> turns_of(const LeaderOrder& order) const {
     constexpr std::uint64_t kTurnsLeast = 512, kViewsPerTurnMost = 64;
     const std::uint64_t wanted = std::max(kTurnsLeast, 2 * std::uint64_t{group_.agents.count});
-    const auto is_faulty = [&](AgentId id) { return group_.agents.contains(id) && by_rank_[group_.agents.rank(id)]; };
+    const auto fails = [this](AgentId id) { return is_faulty(id); };
 
     std::vector<Turn> turns;
     std::vector<AgentId> previous;
@@ -124,7 +147,7 @@ class FaultyLeaders {
       std::vector<AgentId> leaders = order.leaders(view, 1);
       if (turns.empty() || leaders != previous) {
         if (turns.size() == wanted) return turns;
-        turns.push_back({std::ranges::any_of(leaders, is_faulty)});
+        turns.push_back({std::ranges::any_of(leaders, fails)});
       }
       turns.back().views++;
       previous = std::move(leaders);
@@ -148,9 +171,15 @@ FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_
   if (faulty.exceed_fault_model()) return {};
 
   faulty.add_unmarked(scenario);
-  if (faulty.count() > 1 && !group.plan)
-    if (const auto order = leader_order(group.protocol, scenario.groups.at(group_position).protocol.options, group))
-      return doubling_views(faulty.longest_row(*order) + faulty.unlucky_leaders());
+  const Value& options = scenario.groups.at(group_position).protocol.options;
+  if (const auto order = group.plan ? nullptr : leader_order(group.protocol, options, group)) {
+    if (faulty.keeps_honest_leader(scenario)) {
+      FailedViews views = doubling_views(faulty.first_row(*order));
+      views.may_replace_honest_leader = false;
+      return views;
+    }
+    if (faulty.count() > 1) return doubling_views(faulty.longest_row(*order) + faulty.unlucky_leaders());
+  }
 
   // Randomised election timeouts do not back off.
   if (!traits.leader_timeout_spread.empty()) {

@@ -11,6 +11,8 @@ namespace conclave {
 struct FailedViews {
   std::uint64_t count = 0;
   std::uint64_t timeouts = 0;  ///< The leader timeouts that these views take if the timeout doubles.
+  /// False if the group keeps its leader until it fails, and no fault is likely to make an honest one fail.
+  bool may_replace_honest_leader = true;
 };
 
 /// The views that can fail before the group at this position decides again. There are none if the faulty replicas

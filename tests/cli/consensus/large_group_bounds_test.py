@@ -1,0 +1,34 @@
+"""A derived liveness bound follows the leaders that can fail, and not the size of the group."""
+
+import unittest
+
+from consensus_support import COSTS, ConsensusTest
+from support import CHECK_FAILED
+
+LIGHT_LOSS = {"link": "loss", "probability": "1%"}
+
+
+def group(protocol, replicas, *faults, **sections):
+    return {"platform": {"star": {"latency": "20ms"}}, "crypto": COSTS, "faults": list(faults), **sections,
+            "agents": [{"group": "replica", "count": replicas, "stack": [protocol]},
+                       {"group": "client", "count": 1, "stack": ["consensus_client"],
+                        "workload": {"requests": 4, "every": "500ms"}}]}
+
+
+def crash(ranks, at="700ms"):
+    return {"behaviour": "crash", "agents": f"replica[{ranks}]", "at": at}
+
+
+class Bounds(ConsensusTest):
+    def bound_s(self, content):
+        self.complete(content)
+        return self.recorded("within")
+
+    def test_faulty_replicas_that_never_lead_do_not_lengthen_it(self):
+        calm = self.bound_s(group("pbft", 40))
+        self.assertEqual(calm, self.bound_s(group("pbft", 40, crash("20..25"), LIGHT_LOSS)))
+        self.assertLess(calm, self.bound_s(group("pbft", 40, crash("0..3"), LIGHT_LOSS)))
+
+    def test_it_allows_for_faulty_leaders_after_an_honest_one_that_is_cut_off(self):
+        cut = {"link": "partition", "agents": "replica[0..1]", "from": "700ms", "until": "3s"}
+        self.assertGreater(self.bound_s(group("pbft", 40, crash("2..5"), cut)), 2 * self.bound_s(group("pbft", 40)))
