@@ -32,3 +32,11 @@ class Bounds(ConsensusTest):
     def test_it_allows_for_faulty_leaders_after_an_honest_one_that_is_cut_off(self):
         cut = {"link": "partition", "agents": "replica[0..1]", "from": "700ms", "until": "3s"}
         self.assertGreater(self.bound_s(group("pbft", 40, crash("2..5"), cut)), 2 * self.bound_s(group("pbft", 40)))
+
+    def test_raft_waits_for_the_first_election_timeouts_only(self):
+        bound_s = self.bound_s(group("raft", 501, crash("leader")))
+        self.assertLess(bound_s, 3 * self.bound_s(group("raft", 15, crash("leader"))))
+
+    def test_a_bare_majority_gets_the_whole_spread(self):
+        bound_s = self.bound_s(group("raft", 201, crash("101..200")))
+        self.assertGreaterEqual(bound_s, 10 * self.recorded("election_spread"))

@@ -205,8 +205,7 @@ const bool registered =
                                            .size_options = kRaftSizeOptions,
                                            .known_peers = true}}) &&
     declare_promises("raft", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
-                                        "durability, configuration if members is given or changes is given",
-                              .timers = "election_spread"}) &&
+                                        "durability, configuration if members is given or changes is given"}) &&
     declare_timers("raft", Raft::timer_names());
 
 }  // namespace

@@ -92,6 +92,21 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
   return std::min(faulty, group.count / 2);
 }
 
+/// Election timeouts are spread so widely that the first ones expire alone. The result is the part of the spread in
+/// which so many of them expire that one is all but certain.
+Duration first_election_timeouts(const Scenario& scenario, std::size_t group_position, const NetworkEstimate& estimate) {
+  constexpr std::int64_t kExpiriesAwaited = 16;
+  const Group& group = scenario.roster.groups()[group_position];
+  const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout_spread;
+  if (option.empty()) return {};
+
+  Duration spread{};
+  for (const Value* options : AgentOptions(estimate, group).all(group.protocol))
+    spread = std::max(spread, timer_option(options, option));
+  const auto electable = static_cast<std::int64_t>(electable_replicas(scenario, group_position));
+  return electable > kExpiriesAwaited ? spread / electable * kExpiriesAwaited : spread;
+}
+
 struct TemporaryFaults {
   Duration length{};  ///< The total time in which at least one is active.
   Time end = kStartOfRun;
@@ -380,7 +395,8 @@ Duration LivenessBounds::of_family(std::string_view family) const {
 
 Duration LivenessBounds::longest_timer(std::string_view family) const {
   Duration timer{};
-  for (const GroupSection& group : scenario_.groups)
+  for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
+    const GroupSection& group = scenario_.groups[i];
     for (const StackComponent& component : stack_components(group)) {
       const ComponentInfo& info = *component.info;
       const bool serves_all = info.kind == LayerKind::kName || info.family == kEveryFamily;
@@ -392,7 +408,9 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
                                  traits.stack.suspects_after});
       for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(info.name))
         for (const std::string_view path : paths) timer = std::max(timer, timer_option(options, path));
+      if (info.kind == ProtocolKind::kName) timer = std::max(timer, first_election_timeouts(scenario_, i, estimate_));
     }
+  }
   return timer;
 }
 

@@ -189,4 +189,15 @@ FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_
   return doubling_views(faulty.count() + faulty.unlucky_leaders());
 }
 
+std::uint64_t electable_replicas(const Scenario& scenario, std::size_t group_position) {
+  const Group& group = scenario.roster.groups().at(group_position);
+  if (group.plan) return 1;
+
+  FaultyLeaders faulty(scenario, group, traits_of(ProtocolKind::kName, group.protocol).replica);
+  faulty.add_unmarked(scenario);
+  // If more replicas have faults than the group tolerates, either they take turns, or no election can succeed.
+  const std::uint64_t tolerated = (group.agents.count - 1) / 2;
+  return 1 + (faulty.count() > tolerated ? tolerated : tolerated - faulty.count());
+}
+
 }  // namespace conclave

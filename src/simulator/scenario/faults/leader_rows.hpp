@@ -19,4 +19,8 @@ struct FailedViews {
 /// exceed the fault model, because no number of view changes would help.
 FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position);
 
+/// The number of replicas that are sure to be able to win an election, if a candidate needs a majority of votes and may
+/// get only those of replicas that are no further than itself. It is at least 1.
+std::uint64_t electable_replicas(const Scenario& scenario, std::size_t group_position);
+
 }  // namespace conclave
