@@ -40,3 +40,16 @@ class Bounds(ConsensusTest):
     def test_a_bare_majority_gets_the_whole_spread(self):
         bound_s = self.bound_s(group("raft", 201, crash("101..200")))
         self.assertGreaterEqual(bound_s, 10 * self.recorded("election_spread"))
+
+
+class End(ConsensusTest):
+    def test_a_stated_bound_shortens_the_run_of_a_dead_group(self):
+        content = group("pbft", 7, crash("4..6"), checks=[{"progress": {"within": "15s"}}])
+        content["agents"][0]["pbft"] = {"view_timeout": "20s"}
+        result = self.simulate(content, CHECK_FAILED)
+        self.assertGreater(result["sim_time_s"], 10)
+        self.assertLess(result["sim_time_s"], 40)
+
+
+if __name__ == "__main__":
+    unittest.main()

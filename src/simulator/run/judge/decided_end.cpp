@@ -47,6 +47,7 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, const En
   planned_until_ = std::max(planned_until_, faults_end_ + bounds.lasting_fault_watch());
   catch_up_ = scenario.stop_after_work.value_or(bounds.catch_up());
   bound_ = std::max(bounds.longest(), catch_up_);
+  bound_of_checks_ = std::max(bounds.longest_of_checks(), catch_up_);
   // Half of the bound covers a shorter wait, and leaves time for what follows the message.
   if (const Duration held = bounds.round_under_limit(); held > bound_ / 2) held_by_limit_ = held;
 
@@ -172,7 +173,8 @@ bool DecidedEnd::is_lost(const WorkSurvey& survey, Time now) const {
 }
 
 Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time now) {
-  if (survey.due && now > std::max(survey.last_completion + bound_, next_review_)) {
+  const Duration stall = now - survey.last_completion;
+  if (survey.due && now > next_review_ && (stall > bound_ || (stall > bound_of_checks_ && has_failed(now)))) {
     if (is_lost(survey, now)) return now;
     next_review_ = now + (now - planned_until_) / kReviewsPerWait;
   }

@@ -1,7 +1,8 @@
 // The end of a run without `stop_at`. The run lasts until everything that the scenario plans has happened, and then
 //
 //   - until a catch-up time, or `stop_after_work`, after the last unit of work has ended; or
-//   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound.
+//   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound. Once
+//     a check has failed, the longest bound of the checks suffices, which is shorter if the scenario states them.
 //
 // It also waits for the checkers' own deadlines, for the delayed effects of faults, and up to one bound for a backlog
 // in an inbox. Once a liveness check has failed, only completed units prolong the run, because a dead system can go on
@@ -98,6 +99,7 @@ class DecidedEnd final : public EndRule {
   const Accounts accounts_;
   const Time heal_at_;
   Duration bound_{};
+  Duration bound_of_checks_{};
   Duration catch_up_{};
   Duration held_by_limit_{};  ///< For so long after a unit has ended, a message in flight counts as a transfer.
   Time faults_end_;

@@ -268,6 +268,17 @@ Duration LivenessBounds::longest() const {
   return bound;
 }
 
+/// The result is at least the shortest derived bound, so that work which is merely late is reported with its latency.
+Duration LivenessBounds::longest_of_checks() const {
+  Duration bound = repeated(kRecoveryStepLeast, kRecoveryStepsPerBound);
+  for (std::size_t i = 0; i < scenario_.checks.size(); i++) {
+    const CheckerCatalog::Chosen chosen = check(i);
+    if (computes_own_bound(chosen)) return longest();
+    for (const std::string_view option : kBoundOptions) bound = std::max(bound, timer_option(&chosen.options, option));
+  }
+  return bound;
+}
+
 Duration LivenessBounds::declared_bound(std::string_view family) const {
   Duration bound{};
   for (const GroupSection& group : scenario_.groups)

@@ -41,6 +41,8 @@ class LivenessBounds {
 
   /// The longest bound of any family or check.
   Duration longest() const;
+  /// The time after which every check has judged open work. It is less than longest() if they state shorter bounds.
+  Duration longest_of_checks() const;
   /// The time in which the slowest agents catch up after the last work.
   Duration catch_up() const;
   /// The time in which a fault without an end shows its effect on a component that has no workload to show it.
