@@ -263,8 +263,11 @@ void Swim::on_alive(const View& view, const MemberUpdate& update, Spread spread,
 void Swim::on_suspect(const View& view, const MemberUpdate& update, Spread spread, Outbox& out) {
   const MemberList::Entry known = list_[update.member];
   if (known.state == MemberState::dead) return;
-  if (known.state == MemberState::suspect && update.incarnation == known.incarnation)
-    return confirm(view, update, spread, out);
+  if (known.state == MemberState::suspect && update.incarnation == known.incarnation) {
+    // Nearly all of these updates are copies, which the entry shows without a search for the suspicion.
+    if (!known.is_confirmed && update.accuser != known.accuser) confirm(view, update, spread, out);
+    return;
+  }
 
   const Duration timeout = options_.suspicion_lasts(list_.known(), 0);
   suspicions_[update.member] = {view.now, list_.known(), {update.accuser}};
@@ -277,9 +280,8 @@ void Swim::on_suspect(const View& view, const MemberUpdate& update, Spread sprea
 void Swim::confirm(const View& view, const MemberUpdate& update, Spread spread, Outbox& out) {
   Suspicion& suspicion = suspicions_.at(update.member);
   const auto confirmations = static_cast<std::uint32_t>(suspicion.accusers.size());
-  if (confirmations > options_.confirmations_expected(suspicion.known) ||
-      std::ranges::find(suspicion.accusers, update.accuser) != suspicion.accusers.end())
-    return;
+  if (confirmations > options_.confirmations_expected(suspicion.known)) return list_.mark_confirmed(update.member);
+  if (std::ranges::find(suspicion.accusers, update.accuser) != suspicion.accusers.end()) return;
 
   suspicion.accusers.push_back(update.accuser);
   const Duration timeout = options_.suspicion_lasts(suspicion.known, confirmations);
@@ -317,7 +319,7 @@ void Swim::record(const View& view, const MemberUpdate& update, Spread spread, O
 bool Swim::is_current(const MemberUpdate& update) const {
   const MemberList::Entry entry = list_[update.member];
   if (entry.incarnation != update.incarnation || entry.state != update.state) return false;
-  return update.state != MemberState::suspect || suspicions_.at(update.member).accusers.back() == update.accuser;
+  return update.state != MemberState::suspect || entry.accuser == update.accuser;
 }
 
 MemberUpdates Swim::piggyback(std::optional<MemberUpdate> first) {

@@ -18,8 +18,10 @@ class MemberList {
   struct Entry {
     AgentId member = kNobody;
     std::uint32_t incarnation = 0;
+    AgentId accuser = kNobody;  ///< The accuser in the latest update.
     MemberState state = MemberState::alive;
-    bool recently_dead = false;
+    bool recently_dead : 1 = false;
+    bool is_confirmed : 1 = false;  ///< The suspicion is known to need no further confirmation.
     std::uint16_t deaths = 0;  ///< The count tells an expiry from those of earlier deaths. It may wrap around.
   };
 
@@ -47,6 +49,8 @@ class MemberList {
     const bool was_dead = entry->state == MemberState::dead, is_dead = update.state == MemberState::dead;
     entry->incarnation = update.incarnation;
     entry->state = update.state;
+    entry->accuser = update.accuser;
+    entry->is_confirmed = false;
     if (was_dead == is_dead) return;
 
     if (is_dead) {
@@ -56,6 +60,11 @@ class MemberList {
     }
     mark_recent(*entry, is_dead);
     if (is_dead) expiries_.push_back({recent_until, update.member, ++entry->deaths});
+  }
+
+  /// Requires that the member is suspect. The mark lasts until its next update.
+  void mark_confirmed(AgentId member) {
+    std::ranges::lower_bound(entries_, member, {}, &Entry::member)->is_confirmed = true;
   }
 
   /// Ends the time for which members count as recently dead.
