@@ -8,6 +8,7 @@
 #include "protocols/consensus/tendermint/detail/nil_books.hpp"
 #include "protocols/consensus/tendermint/detail/round_changes.hpp"
 #include "protocols/consensus/tendermint/detail/round_state.hpp"
+#include "protocols/consensus/tendermint/detail/vote_places.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
 
 using namespace conclave;
@@ -90,6 +91,20 @@ TEST_CASE("tendermint's tally keeps the order of votes in its two books and outs
   nil_book->keep(3, *votes[3], [&] { return votes[3]; });
   tally.count(*tally.nil_ballot(nil_book->tally()), 3, 4, 1);
   CHECK((tally.votes() == votes));
+}
+
+TEST_CASE("tendermint keeps small and large places of votes in their order") {
+  const std::vector<std::uint32_t> added{7, 65'534, 65'535, 0, 131'071, 3'000'000, 2};
+  TendermintVotePlaces places;
+  for (const std::uint32_t place : added) places.add(place, 4);
+
+  std::vector<std::uint32_t> visited;
+  places.each([&](std::uint32_t place) {
+    visited.push_back(place);
+    return true;
+  });
+  CHECK(places.size() == added.size());
+  CHECK((visited == added));
 }
 
 TEST_CASE("tendermint searches its rounds again only after they have changed") {

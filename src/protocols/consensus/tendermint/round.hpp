@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/quorum.hpp"
+#include "protocols/consensus/tendermint/detail/vote_places.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 
 namespace conclave {
@@ -35,7 +36,7 @@ class TendermintTally {
     if (voters_.add(rank, n)) weight_ += weight;
     if (!ballot->voters.add(rank, n)) return;
     ballot->weight += weight;
-    keep(rank, vote);
+    keep(rank, n, vote);
   }
   /// True if nobody has voted for anything but this, and the votes for it are in this book.
   bool unanimous(const VoteBook<TendermintVote>& book) const {
@@ -58,7 +59,7 @@ class TendermintTally {
     if (voters_.add(rank, n)) weight_ += weight;
     if (!ballot.voters.add(rank, n)) return;
     ballot.weight += weight;
-    votes_.push_back(ballot.value ? rank : kNil + rank);
+    votes_.add(place_of(ballot.value ? kInBook : kInNilBook, rank), n);
   }
   /// The same if unanimous().
   void count(std::uint32_t rank, std::uint32_t n, std::uint64_t weight = 1) {
@@ -95,24 +96,27 @@ class TendermintTally {
   }
   /// The voter's vote if it is for something else, or nullptr.
   TendermintVotePtr conflicting(const TendermintVote& vote) const {
-    for (const std::uint32_t place : votes_)
-      if (const TendermintVotePtr& first = at(place);
-          first->signature.signer == vote.signature.signer && first->value != vote.value)
-        return first;
-    return nullptr;
+    TendermintVotePtr found;
+    each_vote([&](const TendermintVotePtr& first) {
+      if (first->signature.signer == vote.signature.signer && first->value != vote.value) found = first;
+      return !found;
+    });
+    return found;
   }
   /// In the order in which they have come.
   std::vector<TendermintVotePtr> votes() const {
     std::vector<TendermintVotePtr> votes;
     votes.reserve(votes_.size());
-    for (const std::uint32_t place : votes_) votes.push_back(at(place));
+    each_vote([&](const TendermintVotePtr& vote) {
+      votes.push_back(vote);
+      return true;
+    });
     return votes;
   }
   /// Calls visit(vote) in the same order until it returns false.
   template <class Visit>
   void each_vote(const Visit& visit) const {
-    for (const std::uint32_t place : votes_)
-      if (!visit(at(place))) return;
+    votes_.each([&](std::uint32_t place) { return visit(at(place)); });
   }
   const std::vector<Ballot>& ballots() const { return ballots_; }
   /// Where all votes are written down, if they are all for one value; null if not.
@@ -121,21 +125,23 @@ class TendermintTally {
   }
 
  private:
-  static constexpr std::uint32_t kApart = std::uint32_t{1} << 31;
-  static constexpr std::uint32_t kNil = std::uint32_t{1} << 30;
+  enum Store : std::uint32_t { kInBook, kInNilBook, kApart, kStores };
 
-  const TendermintVotePtr& at(std::uint32_t place) const {
-    if (place & kApart) return apart_[place - kApart];
-    return place & kNil ? nil_book_->at(place - kNil) : book_->at(place);
+  static std::uint32_t place_of(Store store, std::size_t position) {
+    return static_cast<std::uint32_t>(position) * kStores + store;
   }
-  void keep(std::uint32_t rank, const TendermintVotePtr& vote) {
+  const TendermintVotePtr& at(std::uint32_t place) const {
+    if (place % kStores == kApart) return apart_[place / kStores];
+    return (place % kStores == kInNilBook ? nil_book_ : book_)->at(place / kStores);
+  }
+  void keep(std::uint32_t rank, std::uint32_t n, const TendermintVotePtr& vote) {
     std::shared_ptr<VoteBook<TendermintVote>>& book = vote->value ? book_ : nil_book_;
     if (!book) book = vote->mark.book();
 
     if (book && vote->value.value_or(Digest{}) == book->digest() && book->keep(rank, *vote, [&vote] { return vote; })) {
-      votes_.push_back(vote->value ? rank : kNil + rank);
+      votes_.add(place_of(vote->value ? kInBook : kInNilBook, rank), n);
     } else {
-      votes_.push_back(kApart + static_cast<std::uint32_t>(apart_.size()));
+      votes_.add(place_of(kApart, apart_.size()), n);
       apart_.push_back(vote);
     }
   }
@@ -148,8 +154,8 @@ class TendermintTally {
   VoteSet voters_;
   std::uint64_t weight_ = 0;
   std::vector<Ballot> ballots_;
-  /// The votes in the order of arrival: a rank in `book_`, kNil plus a rank in `nil_book_`, or kApart plus an index.
-  std::vector<std::uint32_t> votes_;
+  /// The votes in the order of arrival. A place names a rank in `book_` or `nil_book_`, or an index in `apart_`.
+  TendermintVotePlaces votes_;
   std::shared_ptr<VoteBook<TendermintVote>> book_;  ///< the book of the first vote for a value that had one
   std::shared_ptr<VoteBook<TendermintVote>> nil_book_;
   std::vector<TendermintVotePtr> apart_;
