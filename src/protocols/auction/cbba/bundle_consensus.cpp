@@ -63,6 +63,9 @@ Action decide(const Case& at) {
 
 void take_in(BundleBeliefs& own, AgentId self, AgentRange group, AgentId from, const BundleTable& table, Time now) {
   for (std::size_t task = 0; task < own.bids.size(); task++) {
+    // Most entries agree, and no rule changes such an entry.
+    if (own.winners[task] == table.winners[task] && own.bids[task] == table.bids[task]) continue;
+
     switch (decide({own, table, group, self, from, task})) {
       case Action::leave: break;
       case Action::reset: own.clear(task); break;
