@@ -30,7 +30,8 @@ std::span<const MysticetiRef> MysticetiCommitter::votes_of(const MysticetiBlock&
 bool MysticetiCommitter::certifies(const MysticetiDag& dag, const MysticetiBlock& block,
                                    const Candidate& candidate) const {
   const Stake& stake = schedule_.stake();
-  if (candidate.votes.authors.weight() < stake.quorum()) return false;
+  const std::uint64_t quorum = stake.quorum();
+  if (candidate.votes.authors.weight() < quorum) return false;
 
   const std::span<const MysticetiDag::Vertex> voting_round = dag.round(block.round - 1);
   std::uint64_t weight = 0;
@@ -39,8 +40,9 @@ bool MysticetiCommitter::certifies(const MysticetiDag& dag, const MysticetiBlock
     if (parent.author == last_voter || !candidate.votes.contains(dag.position(voting_round, parent))) continue;
     last_voter = parent.author;
     weight += stake.weight(parent.author);
+    if (weight >= quorum) return true;
   }
-  return weight >= stake.quorum();
+  return false;
 }
 
 std::optional<Digest> MysticetiCommitter::certified_by(const MysticetiDag& dag, const MysticetiBlock& block,

@@ -1,6 +1,8 @@
 #include "protocols/consensus/mysticeti/dag.hpp"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -8,6 +10,16 @@
 #include "core/assert.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// The result is never 0. Two digests have the same one with a probability of 2^-63.
+std::uint64_t parent_digest_hash(const Digest& digest) {
+  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
+  return (words[0] + 3 * words[1] + 5 * words[2] + 7 * words[3]) * 2 + 1;
+}
+
+}  // namespace
 
 bool MysticetiDag::has_quorum(std::uint64_t number) const {
   if (number <= discarded_ || number > highest()) return number == 0;
@@ -44,14 +56,18 @@ const MysticetiDag::Vertex* MysticetiDag::find(const MysticetiRef& ref) const {
 
 std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t from) const {
   const std::span<const MysticetiRef> parents = block.parents;
-  std::span<const Vertex> vertices;
+  const Round* kept = nullptr;
   for (std::uint64_t number = 0; from < parents.size(); from++) {
     const MysticetiRef& parent = parents[from];
     if (parent.round <= collected_) continue;
-    if (std::exchange(number, parent.round) != parent.round) vertices = round(number);
-    if (vertices.empty()) break;
-    const Vertex& first = vertices[parent.author];
-    if (!(first.block && first.digest == parent.digest) && search(vertices, parent) == vertices.size()) break;
+    if (std::exchange(number, parent.round) != parent.round) {
+      if (number > highest()) break;
+      kept = &rounds_[number - discarded_ - 1];
+    }
+
+    const std::uint64_t first = kept->marks[parent.author].digest_hash;
+    if (first == parent_digest_hash(parent.digest)) continue;
+    if (first == 0 || search(kept->vertices, parent) == kept->vertices.size()) break;
   }
   return from;
 }
@@ -59,11 +75,11 @@ std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t
 template <class Visit>
 void MysticetiDag::each_parent(const MysticetiBlock& block, const Visit& visit) {
   std::uint64_t number = 0;
-  std::span<Vertex> vertices;
+  Round* kept = nullptr;
   for (const MysticetiRef& parent : block.parents) {
     if (parent.round <= collected_) continue;
-    if (std::exchange(number, parent.round) != parent.round) vertices = rounds_[number - discarded_ - 1].vertices;
-    visit(parent, vertices[position(vertices, parent)]);
+    if (std::exchange(number, parent.round) != parent.round) kept = &rounds_[number - discarded_ - 1];
+    visit(parent, *kept, position(kept->vertices, parent));
   }
 }
 
@@ -93,10 +109,12 @@ std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const 
 std::vector<MysticetiRef> MysticetiDag::take_parents(std::uint64_t number, std::uint64_t floor) {
   CONCLAVE_ASSERT(number > 0);
   std::vector<MysticetiRef> parents;
-  for (std::uint64_t earlier = std::max({floor, collected_, covered_}) + 1; earlier < number; earlier++)
-    for (const Vertex& vertex : round(earlier))
-      if (vertex.block && vertex.first_child_round >= number)
-        parents.push_back({earlier, vertex.block->author, vertex.digest});
+  for (std::uint64_t earlier = std::max({floor, collected_, covered_}) + 1; earlier < number; earlier++) {
+    const std::span<const Vertex> vertices = round(earlier);
+    for (std::size_t at = 0; at < vertices.size(); at++)
+      if (vertices[at].block && rounds_[earlier - discarded_ - 1].marks[at].first_child_round >= number)
+        parents.push_back({earlier, vertices[at].block->author, vertices[at].digest});
+  }
 
   covered_ = number - 1;
   std::ranges::stable_sort(parents, {}, [](const MysticetiRef& ref) { return std::tuple(ref.round, ref.author); });
@@ -120,11 +138,12 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
   CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
 
-  each_parent(*block, [number](const MysticetiRef&, Vertex& parent) {
-    parent.first_child_round = std::min(parent.first_child_round, number);
+  each_parent(*block, [number](const MysticetiRef&, Round& kept, std::size_t at) {
+    kept.marks[at].first_child_round = std::min(kept.marks[at].first_child_round, number);
   });
 
-  while (highest() < number) rounds_.push_back({std::vector<Vertex>(stake_.members()), {}});
+  while (highest() < number)
+    rounds_.push_back({std::vector<Vertex>(stake_.members()), std::vector<ParentMark>(stake_.members()), {}});
   Round& own = rounds_[number - discarded_ - 1];
   const bool first = own.authors.add(block->author, stake_);
   if (!first) equivocators_.add(block->author, stake_.members());
@@ -132,6 +151,8 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   vertex.digest = block->ref().digest;
   vertex.block = block;
   vertex.arrival = ++arrivals_;
+  ParentMark& mark = first ? own.marks[block->author] : own.marks.emplace_back();
+  mark.digest_hash = parent_digest_hash(vertex.digest);
 
   covered_ = std::min(covered_, number - 1);
   latest_[block->author] = std::max(latest_[block->author], number);
@@ -148,8 +169,8 @@ const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) 
 }
 
 void MysticetiDag::mark_parents_ordered(const MysticetiBlock& block, std::vector<MysticetiBlockPtr>& marked) {
-  each_parent(block, [&](const MysticetiRef& ref, const Vertex& parent) {
-    if (!parent.ordered) marked.push_back(mark_ordered(ref)->block);
+  each_parent(block, [&](const MysticetiRef& ref, const Round& kept, std::size_t at) {
+    if (!kept.vertices[at].ordered) marked.push_back(mark_ordered(ref)->block);
   });
 }
 

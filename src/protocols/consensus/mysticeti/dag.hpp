@@ -24,7 +24,6 @@ class MysticetiDag {
     MysticetiBlockPtr block;
     /// The position of the block in the order of acceptance, from 1.
     std::uint64_t arrival = 0;
-    std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
     /// The slot after which all requests of the block are executed, or the maximum while that is unknown.
     std::uint64_t executed_in = std::numeric_limits<std::uint64_t>::max();
     bool ordered = false;
@@ -79,8 +78,15 @@ class MysticetiDag {
   void discard(std::uint64_t through);
 
  private:
+  /// Every new block visits this part of nearly all vertices of the previous round, so it is kept small and apart.
+  struct ParentMark {
+    /// A hash of the vertex's digest, or 0 without a block.
+    std::uint64_t digest_hash = 0;
+    std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
+  };
   struct Round {
     std::vector<Vertex> vertices;
+    std::vector<ParentMark> marks;  ///< There is one for each vertex.
     WeightedVotes authors;
   };
   /// Returns the block's position, or the size of `vertices` if it is not among them.
@@ -89,7 +95,7 @@ class MysticetiDag {
     std::vector<Vertex>& vertices = rounds_[ref.round - discarded_ - 1].vertices;
     return vertices[position(vertices, ref)];
   }
-  /// Calls `visit(ref, vertex)` for each parent above collected(). Requires that none is missing.
+  /// Calls `visit(ref, round, position)` for each parent above collected(). Requires that none is missing.
   template <class Visit>
   void each_parent(const MysticetiBlock& block, const Visit& visit);
 

@@ -104,8 +104,9 @@ class MysticetiFetcher {
     std::uint64_t round = 0;
   };
   using SuspendedBlocks = std::map<MysticetiRef, Suspended>;
+  using Children = std::multimap<MysticetiRef, SuspendedBlocks::iterator>;
 
-  void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
+  void wait_or_release(const MysticetiDag& dag, Children::node_type waiting);
   void evict_oldest(std::uint32_t author);
   SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
   bool distrusts(std::uint32_t peer) const { return equivocators_.contains(peer) || late_peers_.contains(peer); }
@@ -137,7 +138,7 @@ class MysticetiFetcher {
 
   SuspendedBlocks suspended_;
   /// The suspended blocks, by the parent that each waits for.
-  std::multimap<MysticetiRef, MysticetiRef> children_;
+  Children children_;
   /// The number of suspended blocks of each author.
   std::vector<std::uint64_t> suspended_of_;
   std::vector<MysticetiBlockPtr> ready_;
