@@ -11,6 +11,7 @@
 #include "core/units.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/scratch.hpp"
+#include "simulator/run/results/files/divergence_watch.hpp"
 #include "simulator/run/results/files/stored_run.hpp"
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/parting.hpp"
@@ -89,8 +90,9 @@ void print_equal_events(const DiffCommand& command, const RecordedRun& a, const 
   print_changed_verdicts(command, verdicts);
 }
 
-int compare_events(const DiffCommand& command, const RecordedRun& a, const RecordedRun& b) {
-  const auto [from, compared, parting] = compare_runs(a.folder, b.folder);
+int compare_events(const DiffCommand& command, const RecordedRun& a, const RecordedRun& b,
+                   const Comparison& comparison) {
+  const auto& [from, compared, parting] = comparison;
   const std::vector<ChangedVerdict> verdicts = compare_stored_verdicts(a.folder, b.folder);
   if (command.json) {
     nlohmann::ordered_json out{
@@ -156,17 +158,37 @@ int compare_stored_results(const DiffCommand& command, const RecordedRun& a, con
   return kExitCheckFailed;
 }
 
-int compare(const DiffCommand& command) {
-  std::vector<RunSource> sources = command.runs.sources();
-  if (record_requested_source(sources.back())) return kExitOk;
-  // Two forks share their addresses, and would hide an order that depends on them.
-  sources.back().in_new_process = std::ranges::none_of(sources, &RunSource::is_folder);
-
-  hear_interrupts();
+int compare_sources(const DiffCommand& command, std::vector<RunSource> sources) {
   const Scratch scratch;
   const std::vector<RecordedRun> runs = recorded_runs(sources, scratch.path(), command.runs.time_limit);
   const RecordedRun &a = runs.front(), &b = runs.back();
-  return a.unrepeatable || b.unrepeatable ? compare_stored_results(command, a, b) : compare_events(command, a, b);
+  if (a.unrepeatable || b.unrepeatable) return compare_stored_results(command, a, b);
+
+  // The hashes cover bytes that a trace abbreviates, so the traces can have ended before a difference that they show.
+  const Comparison comparison = compare_runs(a.folder, b.folder);
+  const bool shows_difference = comparison.parting && comparison.parting->a.event && comparison.parting->b.event;
+  if (!shows_difference && sources.front().gives_up != AfterDivergence::nothing &&
+      DivergenceWatch::may_have_reported(a.folder, b.folder)) {
+    for (RunSource& source : sources) source.gives_up = AfterDivergence::nothing;
+    return compare_sources(command, std::move(sources));
+  }
+  return compare_events(command, a, b, comparison);
+}
+
+int compare(const DiffCommand& command) {
+  std::vector<RunSource> sources = command.runs.sources();
+  // A folder's run must be repeated to its end, where its fingerprint is checked. Only JSON has the verdicts of runs
+  // that diverge.
+  const bool are_scenarios = std::ranges::none_of(sources, &RunSource::is_folder);
+  if (are_scenarios)
+    for (RunSource& source : sources) source.gives_up = command.json ? AfterDivergence::trace : AfterDivergence::run;
+
+  if (record_requested_source(sources.back())) return kExitOk;
+  // Two forks share their addresses, and would hide an order that depends on them.
+  sources.back().in_new_process = are_scenarios;
+
+  hear_interrupts();
+  return compare_sources(command, std::move(sources));
 }
 
 }  // namespace

@@ -49,6 +49,18 @@ class Parting(Diff):
         live = self.diff("small.yaml", "small.yaml", "--set-b", "agents.client.workload.every=90ms")
         self.assertEqual(found, live)
 
+    def test_of_long_scenarios_is_found_without_running_them_to_the_end(self):
+        endless = "--set", "agents.client.workload.requests=5000000", "--set", "stop_at=1000h"
+        result = self.conclave("diff", PBFT_4, PBFT_4, *endless, "--set-b", "crypto.verify=10us", "--time-limit", "20s")
+        self.assertIn("the runs diverge at event", self.expect(CHECK_FAILED, result).stdout)
+
+    def test_of_long_scenarios_keeps_their_verdicts(self):
+        late_crash = 'faults=[{ behaviour: crash, agents: "replica[0..1]", at: 20s }]'
+        longer = "--set", "agents.client.workload.requests=600", "--set", "stop_at=100s"
+        found = self.diff(PBFT_4, PBFT_4, *longer, "--set-b", "crypto.verify=10us", "--set-b", late_crash)
+        self.assertLess(found["number"], 100)
+        self.assertFalse(found["verdicts_agree"])
+
     def test_is_found_by_the_ladder(self):
         # A long run that differs late: the hashes tell where, and only the rest is compared.
         self.run_into("a", "--set", "agents.client.workload.requests=40", scenario=PBFT_4)

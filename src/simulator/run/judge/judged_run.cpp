@@ -112,6 +112,16 @@ Report record_into(PreparedRun& run, const Recording& recording, RunOptions opti
     });
   }
 
+  bool has_diverged = false;
+  if (trace && !recording.compared_with.empty()) {
+    options.aside = false;
+    options.interests_shrunk = &interests_shrunk;
+    trace->cut_after_divergence({recording.folder, recording.compared_with},
+                                [&] { has_diverged = interests_shrunk = true; });
+    if (recording.ends_at_divergence)
+      options.poll = [&, poll = options.poll](Time now) { return has_diverged || (poll && poll(now)); };
+  }
+
   Report report = judge_into(run, std::move(options), detail, files);
   report.result.trace_omitted = omitted;
 

@@ -32,6 +32,9 @@ struct Recording {
   std::ifstream* outcome = nullptr;
   std::string origin{};      ///< not empty if the folder has a default name; see default_run_folder()
   bool copies_data = false;  ///< the folder also gets the data files of Python code, which can hold secrets
+  /// The folder of a concurrent run. If it is not empty, the trace ends soon after the two runs have diverged.
+  std::filesystem::path compared_with{};
+  bool ends_at_divergence = false;  ///< The run then ends too, as if it were interrupted.
 };
 
 struct RunRequest {

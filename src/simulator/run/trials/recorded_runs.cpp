@@ -47,9 +47,14 @@ Scenario for_report(Loaded loaded) {
   return std::move(*loaded.scenario);
 }
 
+/// recorded_runs() numbers the folders of its sources. Requires that there are two.
+fs::path folder_of_other_source(const fs::path& folder) {
+  return folder.parent_path() / (folder.filename() == "0" ? "1" : "0");
+}
+
 /// Returns the fingerprint. Throws std::runtime_error.
 std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
-                          const TraceSubstitute::Make& substitute) {
+                          const TraceSubstitute::Make& substitute, AfterDivergence gives_up) {
   try {
     PreparedRun run(scenario);
     const auto events =
@@ -59,11 +64,14 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
       options.observers.push_back(events.get());
       options.path_readers.push_back(events.get());
     }
+    const fs::path other = gives_up == AfterDivergence::nothing ? fs::path() : folder_of_other_source(folder);
     const Recording recording{.folder = folder,
                               .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
                               .work_table = true,
                               .causes = causes,
-                              .streams = true};
+                              .streams = true,
+                              .compared_with = other,
+                              .ends_at_divergence = gives_up == AfterDivergence::run};
 
     const Report report = perform_run(run, {.options = std::move(options), .recording = recording});
     if (events) events->write(folder);
@@ -78,7 +86,7 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
   const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
   std::optional<CauseTester> tester;
   if (causes) tester.emplace(scenario, *causes);
-  record_events(scenario, folder, tester ? &*tester : nullptr, substitute);
+  record_events(scenario, folder, tester ? &*tester : nullptr, substitute, source.gives_up);
 }
 
 /// Throws std::runtime_error.
@@ -164,7 +172,7 @@ std::string repeat_loaded(const fs::path& original, const fs::path& folder, cons
   if (has_external_programs(scenario)) return "it has external programs, which are not started to view a folder";
 
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
-  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute);
+  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute, AfterDivergence::nothing);
   if (fingerprint != stored.value("fingerprint", ""))
     return obstacle_of_other_fingerprint(stored, stored_verdict(folder));
 

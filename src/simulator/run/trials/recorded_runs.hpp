@@ -4,6 +4,7 @@
 // it can show of that.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -21,6 +22,9 @@
 
 namespace conclave {
 
+/// What the run of a scenario gives up once it is known to differ from the only other source, which is a scenario too.
+enum class AfterDivergence : std::uint8_t { nothing, trace, run };
+
 struct RunSource {
   std::filesystem::path path;  ///< a run folder or a scenario
   Overrides overrides;
@@ -28,6 +32,7 @@ struct RunSource {
   bool always_repeated = false;  ///< The run of a folder is repeated even if the folder has a trace.
   /// The scenario runs in a new process with this command line, which must lead to record_requested_source().
   bool in_new_process = false;
+  AfterDivergence gives_up = AfterDivergence::nothing;
 
   bool is_folder() const;
 };

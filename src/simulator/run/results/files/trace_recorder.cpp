@@ -25,8 +25,13 @@ void TraceRecorder::limit(std::uint64_t events, std::function<void()> on_omitted
   on_omitted_ = std::move(on_omitted);
 }
 
+void TraceRecorder::cut_after_divergence(DivergenceWatch watch, std::function<void()> on_cut) {
+  watch_ = std::move(watch);
+  on_cut_ = std::move(on_cut);
+}
+
 void TraceRecorder::observe(const Event& event) {
-  if (!open_) return;
+  if (!open_ || is_cut_) return;
   if (event.kind == EventKind::sent) messages_ += std::uint64_t{event.copy} + 1;
   if (room_ == 0 || messages_ > messages_max_) {
     open_.reset();
@@ -36,11 +41,16 @@ void TraceRecorder::observe(const Event& event) {
   room_--;
   open_->writer.observe(event);
   open_->ladder.observe(event);
+  is_cut_ = watch_ && watch_->has_diverged(open_->ladder.ladder());
+  if (is_cut_) on_cut_();
 }
 
 void TraceRecorder::close() {
   if (!open_) return;
   open_->file.close();
+
+  // The length of a trace that can have been cut depends on the machine, and so would its ladder.
+  if (watch_ && open_->ladder.ladder().events > DivergenceWatch::kEventsPerLook) return;
   write_file(folder_ / kLadderFile, open_->ladder.ladder().json());
 }
 

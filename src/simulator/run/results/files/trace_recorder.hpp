@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "simulator/run/results/files/divergence_watch.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
 #include "simulator/trace/ladder.hpp"
 #include "simulator/trace/output.hpp"
@@ -26,8 +27,10 @@ class TraceRecorder final : public Observer {
   void set_priorities(TraceWriter::PriorityOf priority_of) { open_->writer.set_priorities(std::move(priority_of)); }
   /// Gives the trace up if it gets more events, or if far more messages are sent, and then calls `on_omitted`.
   void limit(std::uint64_t events, std::function<void()> on_omitted);
+  /// Ends the trace soon after it differs from that of a concurrent run, and then calls `on_cut`.
+  void cut_after_divergence(DivergenceWatch watch, std::function<void()> on_cut);
 
-  EventKinds interests() const override { return open_ ? EventKinds::all() : EventKinds{}; }
+  EventKinds interests() const override { return open_ && !is_cut_ ? EventKinds::all() : EventKinds{}; }
   void observe(const Event& event) override;
   /// Completes both files, unless the trace was given up.
   void close();
@@ -47,6 +50,9 @@ class TraceRecorder final : public Observer {
   std::uint64_t messages_ = 0;
   std::uint64_t messages_max_ = ~std::uint64_t{0};
   std::function<void()> on_omitted_;
+  std::optional<DivergenceWatch> watch_;
+  std::function<void()> on_cut_;
+  bool is_cut_ = false;
 };
 
 }  // namespace conclave
