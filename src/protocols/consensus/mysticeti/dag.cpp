@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "core/hash.hpp"
 
 namespace conclave {
 
@@ -16,7 +17,7 @@ namespace {
 /// The result is never 0. Two digests have the same one with a probability of 2^-63.
 std::uint64_t parent_digest_hash(const Digest& digest) {
   const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
-  return (words[0] + 3 * words[1] + 5 * words[2] + 7 * words[3]) * 2 + 1;
+  return chain({}, words[0], words[1], words[2], words[3]).low | 1U;
 }
 
 }  // namespace
