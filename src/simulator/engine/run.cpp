@@ -74,6 +74,8 @@ RunResult execute(PreparedRun& prepared, const RunOptions& options) {
   if (options.computations) simulation.meters.computation_readers.push_back(options.computations);
   const auto recorder = options.step_log ? std::make_unique<StepRecorder>(simulation, *options.step_log) : nullptr;
   LateStarts subscribed(simulation, options.observers);
+  if (options.vote_sampler)
+    simulation.meters.stream.sample_votes(VoteSample(options.vote_share), *options.vote_sampler);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts.one_thread)
     simulation.meters.stream.tell_on(aside.emplace(simulation.meters.stream.teller()));

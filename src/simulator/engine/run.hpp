@@ -1,6 +1,7 @@
 // Executes a prepared run on SimGrid, or rehearses its variants without it.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <vector>
 
@@ -30,6 +31,9 @@ struct RunOptions {
   /// An observer sets it when it has no more interests, so that the events that only it wanted are no longer built.
   /// Borrowed; not with `aside`.
   bool* interests_shrunk = nullptr;
+  /// This one of the observers needs only one in `vote_share` counted votes (trace/vote_sample.hpp). It may get more.
+  const Observer* vote_sampler = nullptr;
+  std::uint64_t vote_share = 1;
 
   // These readers take what no event shows. They are borrowed, and each pointer may be null.
   FaultRecorder* faults = nullptr;  ///< It gets the scheduled cuts, and must be among the observers.

@@ -32,6 +32,16 @@ void EventStream::route_steps(std::size_t agents) {
   for (const auto& other : others_) other->followed_ = followed_;
 }
 
+void EventStream::sample_votes(const VoteSample& sample, const Observer& reader) {
+  const auto needs_all = [&](const Observer* observer) {
+    return observer != &reader && observer->interests().contains(EventKind::delivered);
+  };
+  if (std::ranges::any_of(observers_, needs_all)) return;
+
+  votes_ = sample;
+  for (const auto& other : others_) other->votes_ = sample;
+}
+
 void EventStream::note(EventLog& log, Event&& event) {
   extend(log, event.kind, event.time, event.peer, event.message, event.amount);
   if (wanted_.contains(event.kind)) keep(log, std::move(event));
@@ -91,6 +101,7 @@ EventStream* EventStream::another() {
   others_.back()->wanted_ = wanted_;
   others_.back()->followed_ = followed_;
   others_.back()->small_bytes_ = small_bytes_;
+  others_.back()->votes_ = votes_;
   return others_.back().get();
 }
 

@@ -16,6 +16,7 @@
 #include "core/outbox.hpp"
 #include "core/statistics/duration_histogram.hpp"
 #include "simulator/trace/teller.hpp"
+#include "simulator/trace/vote_sample.hpp"
 
 namespace conclave {
 
@@ -40,6 +41,11 @@ class EventStream {
   /// From now on, the deliveries and timers of the first `agents` agents are built only if an observer follows the
   /// agent. Requires all subscriptions.
   void route_steps(std::size_t agents);
+  /// From now on, the delivery of a counted vote is built only if it is in the sample, or a link rule has affected it.
+  /// It does nothing if another observer than `reader` wants deliveries. Requires all subscriptions.
+  void sample_votes(const VoteSample& sample, const Observer& reader);
+  /// Says whether the deliveries that follow are those of counted votes.
+  void set_counts_votes(bool counts) { samples_deliveries_ = counts && !votes_.is_complete(); }
 
   /// From now on observers are told on that thread, which must outlive the last call of settle().
   void tell_on(TellerThread& thread) { thread_ = &thread, batch_ = kWaitingMax; }
@@ -92,12 +98,17 @@ class EventStream {
     log.chain = chain;
     log.events += count;
   }
-  /// Keeps a run of so many messages, to which link rules did nothing, for those who want to see them: before they are
+  /// Keeps a run of so many counted votes, to which link rules did nothing, for those who want to see them: before they are
   /// `delivered`. `nth` gives each by position, `type` its kind.
   template <class Nth, class Type>
   [[gnu::noinline]] void keep_run(const EventLog& log, AgentId self, std::size_t count, const Nth& nth,
                                   const Type& type) {
-    waiting_.add(self, log.events, count, nth, type);
+    if (votes_.is_complete()) return waiting_.add(self, log.events, count, nth, type);
+
+    for (std::size_t i = 0; i < count; i++)
+      if (const Delivery each = nth(i); votes_.contains(each.from, each.message))
+        waiting_.add(
+            self, log.events + i, 1, [&](std::size_t) { return each; }, [&](std::size_t) { return type(i); });
   }
   bool wants(EventKind kind) const { return wanted_.contains(kind); }
   template <class Ask>
@@ -172,6 +183,7 @@ class EventStream {
                                         std::uint64_t message, Duration latency, const Record& body,
                                         const Ask& injected) {
     const Injected by_rules = injected();
+    if (samples_deliveries_ && by_rules.faults.empty() && !votes_.contains(from, message)) return;
     keep(log, {.time = time,
                .agent = self,
                .kind = EventKind::delivered,
@@ -207,6 +219,8 @@ class EventStream {
   std::uint64_t small_bytes_ = 0;  ///< of smaller messages, only a sample is wanted
   Encoding encoding_;              ///< of the record that was emitted last
   std::array<Said, 8> said_;       ///< the last ones, by kind: who hears one thing often says one thing, in one record
+  VoteSample votes_;
+  bool samples_deliveries_ = false;
   PackedEvents waiting_;
   std::size_t batch_ = kWaitingInCache;
   Teller teller_;

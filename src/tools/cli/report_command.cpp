@@ -161,9 +161,14 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
   const bool packs = sources.size() == 1;  // two runs are compared by their traces
+  // Only a stored run tells beforehand how large it is, and whether it passes.
+  const std::uint64_t vote_share = !needs_trace && only.is_folder() ? vote_share_for_page(only.path) : 1;
+  const TraceSubstitute::Make packer = [vote_share](std::string header, const Roster& roster) {
+    return make_event_packer(std::move(header), roster, vote_share);
+  };
   const std::vector<RecordedRun> runs =
       recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget),
-                    packs ? make_event_packer : nullptr);
+                    packs ? packer : nullptr);
   if (needs_trace) require_events(runs);
 
   const auto& [folder, unrepeatable] = runs.front();

@@ -16,6 +16,12 @@ agents:
 faults: [{ behaviour: crash, agents: "replica[leader]", at: 2s }]
 stop_at: 6s
 """
+MANY_VOTES = """\
+agents:
+  - { group: replica, count: 600, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { requests: 1 } }
+faults: [{ link: reorder, probability: 5%, spread: 1ms }]
+"""
 AUCTIONS = """\
 seed: 1
 platform: { star: { hosts: 3 } }
@@ -53,6 +59,17 @@ class WorkPlots(Pages):
     def pad_trace(self, line, count):
         with (self.folder / "out/trace.jsonl").open("a") as trace:
             trace.writelines(line % (30 * 10**9, 10**6 + number) for number in range(count))
+
+    def test_a_folder_with_many_votes_is_explained_like_its_scenario(self):
+        scenario = self.write("s.yaml", MANY_VOTES)
+        self.run_json(scenario, "--out", "out")
+        pages = []
+        for source in scenario, "out":
+            self.open(self.report(source))
+            self.assertIn("The diagram has 1 in 2 messages", self.text("main"))
+            pages.append(self.browser.run("[...document.querySelectorAll('main ol li')].map((step) => step.innerText)"))
+        self.assertTrue(pages[0])
+        self.assertEqual(*pages)
 
     def test_a_sampled_page_has_all_payments_and_omits_what_it_cannot_count(self):
         paid = self.run_json(self.write("s.yaml", AUCTIONS), "--out", "out")["outcome"]["auction"]["paid"]

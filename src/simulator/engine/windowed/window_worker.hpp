@@ -688,11 +688,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void note_counted(Agent& self, const PendingArrival* votes, std::size_t counted) {
     const Time* const begins = batch_.begins();
     if (simulation_.network.link_faults.any() && stream_.wants(EventKind::delivered)) {
+      stream_.set_counts_votes(true);
       for (std::size_t i = 0; i < counted; i++) {
         const Broadcast& broadcast = state_.broadcasts[votes[i].broadcast];
         now_ = begins[i];
         note_delivered(self, carried(broadcast), broadcast.body);
       }
+      stream_.set_counts_votes(false);
     } else {
       const Notice* const notices = state_.notices.data();
       const auto nth = [&](std::size_t i) {

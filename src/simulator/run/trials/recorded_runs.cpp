@@ -63,6 +63,8 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
     if (events) {
       options.observers.push_back(events.get());
       options.path_readers.push_back(events.get());
+      options.vote_sampler = events.get();
+      options.vote_share = events->vote_share();
     }
     const fs::path other = gives_up == AfterDivergence::nothing ? fs::path() : folder_of_other_source(folder);
     const Recording recording{.folder = folder,

@@ -50,6 +50,8 @@ class TraceSubstitute : public Observer, public PathReader {
  public:
   /// `header` and `roster` are as for a TraceWriter. The roster outlives the substitute.
   using Make = std::function<std::unique_ptr<TraceSubstitute>(std::string header, const Roster& roster)>;
+  /// See RunOptions::vote_share.
+  virtual std::uint64_t vote_share() const { return 1; }
   /// It is called after the run.
   virtual void write(const std::filesystem::path& folder) = 0;
 };

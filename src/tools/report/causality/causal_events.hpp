@@ -14,12 +14,19 @@
 
 namespace conclave {
 
+struct BroadcastRow {
+  std::uint32_t row = 0;
+  std::uint32_t receivers = 0;
+};
+
 struct CausalEvents {
   CausalRows rows;
   std::vector<std::string> names{""};
   PackedTexts texts;
   std::vector<std::vector<std::string>> behaviours;  ///< by agent: the behaviours that have injected a fault
   std::vector<std::uint32_t> process_faults;         ///< See CausalTrace::process_faults().
+  std::uint64_t vote_share = 1;                      ///< See CausalTrace::vote_share().
+  std::vector<BroadcastRow> broadcasts;              ///< They are listed only if `vote_share` exceeds 1.
 
   void members(auto& each) {
     each(rows);
@@ -27,6 +34,8 @@ struct CausalEvents {
     each(texts);
     each(behaviours);
     each(process_faults);
+    each(vote_share);
+    each(broadcasts);
   }
 };
 

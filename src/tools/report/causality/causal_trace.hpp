@@ -39,6 +39,10 @@ class CausalTrace {
   using LimitedAgents = std::map<std::uint32_t, std::vector<std::uint32_t>>;
   const LimitedAgents& limited_agents() const { return limited_agents_; }
   const CausalRows& rows() const { return events_.rows; }
+  /// If it exceeds 1, the rows may lack the arrivals of counted votes outside the VoteSample with this share.
+  std::uint64_t vote_share() const { return events_.vote_share; }
+  /// The messages with several receivers, if vote_share() exceeds 1.
+  const std::vector<BroadcastRow>& broadcasts() const { return events_.broadcasts; }
   /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside
   /// it.
   const std::vector<std::string>& names() const { return events_.names; }

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <fstream>
 #include <limits>
+#include <nlohmann/json.hpp>
 #include <utility>
+#include <vector>
 
+#include "core/text/json.hpp"
 #include "simulator/run/waits/run_paths.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
 #include "tools/report/causality/raw_stream.hpp"
@@ -37,16 +40,21 @@ CausalTraceRow row_of_event(const Event& event) {
 
 class EventPacker final : public TraceSubstitute {
  public:
-  EventPacker(std::string header, const Roster& roster)
-      : header_(std::move(header)), roster_(roster), builder_(roster.size()) {}
+  EventPacker(std::string header, const Roster& roster, std::uint64_t vote_share)
+      : header_(std::move(header)), roster_(roster), vote_share_(vote_share), builder_(roster.size()) {}
 
   EventKinds interests() const override { return EventKinds::all(); }
+  std::uint64_t vote_share() const override { return vote_share_; }
 
   void observe(const Event& event) override {
     CausalTraceRow row = row_of_event(event);
     std::string_view subject = event.type ? event.type->name : row.arrival() ? "unknown" : "";
     if (row.kind == EventKind::worked) subject = event.copy == 1 ? "transfer" : "computation";
     builder_.add(row, subject, event.record ? json_.of(*event.record) : std::string_view());
+
+    if (vote_share_ > 1 && event.kind == EventKind::sent && event.copy > 0)
+      broadcasts_.push_back({.row = rows_, .receivers = event.copy + 1});
+    rows_++;
   }
 
   void read_paths(RunPaths&) override {}
@@ -55,6 +63,8 @@ class EventPacker final : public TraceSubstitute {
     Output out(folder / kPackedEventsFile);
     const TraceWriter header(out, header_, roster_);
     CausalEvents events = std::move(builder_).finish();
+    events.vote_share = vote_share_;
+    events.broadcasts = std::move(broadcasts_);
     RawWriter{out}(events);
     out.close();
   }
@@ -62,14 +72,18 @@ class EventPacker final : public TraceSubstitute {
  private:
   const std::string header_;
   const Roster& roster_;
+  const std::uint64_t vote_share_;
   CausalEventsBuilder builder_;
+  std::uint32_t rows_ = 0;
+  std::vector<BroadcastRow> broadcasts_;
   RecordJson json_;
 };
 
 }  // namespace
 
-std::unique_ptr<TraceSubstitute> make_event_packer(std::string header, const Roster& roster) {
-  return std::make_unique<EventPacker>(std::move(header), roster);
+std::unique_ptr<TraceSubstitute> make_event_packer(std::string header, const Roster& roster, std::uint64_t vote_share) {
+  const bool has_limits = !parse_json<nlohmann::json>(header).value("limited_agents", nlohmann::json()).empty();
+  return std::make_unique<EventPacker>(std::move(header), roster, has_limits ? 1 : vote_share);
 }
 
 CausalTrace packed_trace(const std::filesystem::path& folder) {

@@ -32,6 +32,10 @@ struct ReportPage {
 /// Throws OutputError.
 void write_page(const ReportPage& page, Output& out);
 
+/// The page of this stored run needs one in so many of the votes that are only counted. The explanation of a failure
+/// can rest on any vote, so it needs all. Throws UserError.
+std::uint64_t vote_share_for_page(const std::filesystem::path& folder);
+
 struct RunResults {
   std::filesystem::path folder;
   std::string scenario;        ///< for a command that repeats the run: the file, with what was changed

@@ -32,6 +32,7 @@
 #include "simulator/trace/format/trace_writer.hpp"
 #include "simulator/trace/parting.hpp"
 #include "simulator/trace/results/run_folder.hpp"
+#include "simulator/trace/vote_sample.hpp"
 #include "tools/report/causality/causal_trace.hpp"
 #include "tools/report/causality/event_packer.hpp"
 #include "tools/report/explanations/down_periods.hpp"
@@ -83,19 +84,22 @@ std::vector<bool> sampled_records(const CausalTrace& trace, std::size_t share) {
   return sampled;
 }
 
-/// The rows that the page shows: all of them, or every `share`-th message with all its arrivals, and as large a share
-/// of the inputs and the sampled records.
+/// The rows that the page shows: all of them, or one in `share` messages with all their arrivals, and as large a share
+/// of the inputs and the sampled records. Requires at least the trace's share of votes.
 std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t share, const std::vector<bool>& sampled,
                                        const Explanation& story) {
   const CausalRows& rows = trace.rows();
   std::vector<std::uint32_t> chosen;
   std::size_t sent = 0, others = 0;
+  const VoteSample with_all_arrivals(share);
   std::vector<char> shown(rows.size());
   for (std::size_t i = 0; i < rows.size(); i++) {
     const EventKind kind = rows[i].kind;
     if (kind == EventKind::stopped || kind == EventKind::restarted ||
         (kind == EventKind::emitted && !sampled[rows[i].subject])) {
       shown[i] = 1;
+    } else if (kind == EventKind::sent && trace.vote_share() > 1) {
+      shown[i] = with_all_arrivals.contains(agent(rows[i].agent), rows[i].message);
     } else if (!rows[i].arrival()) {
       std::size_t& count = kind == EventKind::sent ? sent : others;
       shown[i] = count++ % share == 0;
@@ -160,6 +164,13 @@ void add_true_links(Columns& columns, const CausalTrace& trace, const std::vecto
   for (std::size_t i = 0; i < trace.rows().size(); i++)
     if (const std::uint32_t cause = trace.rows()[i].cause; cause != i && places[cause] != kHidden)
       counts[places[cause]]++;
+
+  // A message that is shown only for the explanation can lack most of its arrivals.
+  const VoteSample with_all_arrivals(trace.vote_share());
+  for (const auto& [row, receivers] : trace.broadcasts())
+    if (places[row] != kHidden &&
+        !with_all_arrivals.contains(agent(trace.rows()[row].agent), trace.rows()[row].message))
+      counts[places[row]] = std::max(counts[places[row]], receivers);
 
   WholeColumn effect_count, has_cause;
   for (std::size_t i = 0; i < chosen.size(); i++) {
@@ -578,6 +589,13 @@ Json side_json(const PartingSide& side, const CausalTrace& trace) {
 
 }  // namespace
 
+std::uint64_t vote_share_for_page(const fs::path& folder) {
+  const fs::path metrics = folder / "metrics.json";
+  const Json checks = read_result_file(folder / kVerdictFile).value("checks", Json::array());
+  if (!fs::exists(metrics) || failed_check(checks) != nullptr) return 1;
+  return read_result_file(metrics).value("messages_delivered", std::uint64_t{0}) / kRowsMax + 1;
+}
+
 ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
@@ -593,7 +611,7 @@ ReportPage report_of_run(const RunResults& run) {
   if (run.packed) columns.substitute("outcome", line_of_file(run.folder / "outcome.json"));
   std::vector<std::uint32_t> chosen, places;
   if (trace) {
-    const std::size_t share = trace->rows().size() / kRowsMax + 1;
+    const std::size_t share = std::max<std::size_t>(trace->rows().size() / kRowsMax + 1, trace->vote_share());
     const std::vector<bool> sampled = sampled_records(*trace, share);
     chosen = choose_rows(*trace, share, sampled, story);
     places = places_of(*trace, chosen);
@@ -607,7 +625,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["roster"] = roster_json(*trace);
     about["names"] = trace->names();
     about["lost"] = lost_json(about, resolved, *trace);
-    about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
+    about["rows"] = {{"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   } else {
     about["no_trace"] = {{"reason", run.not_repeated}, {"command", command_for_new_run(run.folder, run.not_repeated)}};
   }
