@@ -67,7 +67,7 @@ class WorkPlots(Pages):
         for source in scenario, "out":
             self.open(self.report(source))
             self.assertIn("The diagram has 1 in 2 messages", self.text("main"))
-            pages.append(self.browser.run("[...document.querySelectorAll('main ol li')].map((step) => step.innerText)"))
+            pages.append(self.browser.run("[...document.querySelectorAll('ol.causes li')].map((step) => step.innerText)"))
         self.assertTrue(pages[0])
         self.assertEqual(*pages)
 

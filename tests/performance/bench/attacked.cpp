@@ -1,9 +1,9 @@
 // Rows for each protocol under loss, reordering and 10% faulty agents. Each case is a whole `conclave run` of a
 // scenario in scenarios/attacked/.
 //
-// Raft, CBBA and SWIM do not tolerate Byzantine agents, so theirs only stop. A behaviour may find nothing to do:
-// `at_most_once` has no acknowledgements to withhold, and a bidder with `no_show` may never win. Mysticeti and CBBA
-// have fewer agents, because their cost grows too fast for 1,000.
+// Raft and CBBA do not tolerate Byzantine agents, so theirs only stop. A behaviour may find nothing to do:
+// `at_most_once` has no acknowledgements to withhold, and a bidder with `no_show` may never win. CBBA has fewer
+// agents, because its cost grows too fast for 1,000. Mysticeti and SWIM have their rows in lasting.cpp.
 
 #include <fmt/format.h>
 
@@ -69,7 +69,6 @@ std::vector<Row> attacked_rows() {
   rows.push_back(replicas_row("pbft"));
   rows.push_back(replicas_row_with_seeds("hotstuff"));
   for (const char* name : {"tendermint", "simplex"}) rows.push_back(replicas_row(name));
-  rows.push_back(replicas_row("mysticeti", 200));
   for (const char* name : {"raft", "bracha"}) rows.push_back(protocol_row(name, name, "replica"));
 
   for (const char* name : {"contract_net", "confirmed_contract_net", "first_price", "second_price"})
@@ -90,7 +89,6 @@ std::vector<Row> attacked_rows() {
 
   for (const char* name : {"flood", "forward_once", "push", "pull", "push_pull", "rumour", "gossipsub"})
     rows.push_back(peers_row(name, "gossip", fmt::format("{}, gossip_peer", name)));
-  rows.push_back(protocol_row("swim", "swim", "member"));
   return rows;
 }
 

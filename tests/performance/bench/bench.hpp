@@ -119,6 +119,7 @@ std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
 std::vector<Row> attacked_rows();
+std::vector<Row> lasting_rows();
 std::vector<Row> realistic_rows();
 std::vector<Row> steady_rows();
 std::vector<Row> gossip_rows();

@@ -105,7 +105,8 @@ std::vector<Row> all_rows() {
   for (const auto& part :
        {voting_rows,   queue_rows, consensus_rows, hierarchy_rows, scale_rows,     program_rows, delivery_rows,
         auction_rows,  sweep_rows, thousands_rows, attacked_rows,  realistic_rows, steady_rows,  gossip_rows,
-        movement_rows, model_rows, tcp_rows,       peer_rows,      command_rows,   wait_rows,    large_message_rows})
+        movement_rows, model_rows, tcp_rows,       peer_rows,      command_rows,   wait_rows,    large_message_rows,
+        lasting_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }

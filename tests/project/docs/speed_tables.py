@@ -99,15 +99,23 @@ def thousands(rows: Rows) -> str:
     return table.text()
 
 
-def attacked(rows: Rows) -> str:
-    table = Table(rows, "protocol | messages | CPU time | memory", "---|--:|--:|--:")
+def protocol_table(rows: Rows, folder: str, subject: str) -> str:
+    table = Table(rows, f"{subject} | messages | CPU time | memory", "---|--:|--:|--:")
     for title in rows:
-        if found := re.fullmatch(r"attacked/(\w+): (\d+) agents", title):
+        if found := re.fullmatch(rf"{folder}/(\w+): (\d+) agents", title):
             name, agents = found.groups()
             table.add(f"`{name}`" + ("" if agents == "1000" else f", **only {agents} agents**"),
                       table.range(title, "amount", number), f"{table.range(title, 'seconds', number)} s",
                       f"{table.range(title, 'mib', '{:,.0f}'.format)} MiB")
     return table.text()
+
+
+def attacked(rows: Rows) -> str:
+    return protocol_table(rows, "attacked", "protocol")
+
+
+def lasting(rows: Rows) -> str:
+    return protocol_table(rows, "lasting", "row")
 
 
 def primaries(rows: Rows) -> str:
@@ -243,7 +251,7 @@ def baselines(rows: Rows) -> str:
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
     block.__name__: block for block in (readme, peers, thousands, large, search, steady, tcp, tcp_voting, sweep, short_runs,
-                                        coroutines, decisions, layers, baselines, attacked, primaries, large_messages)}
+                                        coroutines, decisions, layers, baselines, attacked, lasting, primaries, large_messages)}
 
 # The command that measures each block of docs/performance.md.
 COMMANDS = {
@@ -262,6 +270,7 @@ COMMANDS = {
     "layers": 'make bench ROWS="unicasts broadcasts"',
     "baselines": 'make bench ROWS="all-to-all rounds request-reply timers"',
     "attacked": "make bench ROWS=attacked/",
+    "lasting": "make bench ROWS=lasting/",
     "primaries": "make bench ROWS=primaries/",
 }
 
