@@ -98,8 +98,8 @@ class EventStream {
     log.chain = chain;
     log.events += count;
   }
-  /// Keeps a run of so many counted votes, to which link rules did nothing, for those who want to see them: before they are
-  /// `delivered`. `nth` gives each by position, `type` its kind.
+  /// Keeps a run of counted votes, to which link rules did nothing, for those who want to see them: before they
+  /// are `delivered`. `nth` gives each by position, `type` its kind.
   template <class Nth, class Type>
   [[gnu::noinline]] void keep_run(const EventLog& log, AgentId self, std::size_t count, const Nth& nth,
                                   const Type& type) {

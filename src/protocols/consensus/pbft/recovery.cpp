@@ -293,7 +293,8 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
     }
     if (const auto& prepare = slot.prepares.of(self); prepare && !status.lists(status.prepared, sequence))
       out.send(to, prepare);
-    if (slot.own_commit && !status.lists(status.committed, sequence)) out.send(to, on_the_wire(slot.own_commit, 1, out));
+    if (slot.own_commit && !status.lists(status.committed, sequence))
+      out.send(to, on_the_wire(slot.own_commit, 1, out));
   }
 }
 

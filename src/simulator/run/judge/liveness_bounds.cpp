@@ -94,7 +94,8 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
 
 /// Election timeouts are spread so widely that the first ones expire alone. The result is the part of the spread in
 /// which so many of them expire that one is all but certain.
-Duration first_election_timeouts(const Scenario& scenario, std::size_t group_position, const NetworkEstimate& estimate) {
+Duration first_election_timeouts(const Scenario& scenario, std::size_t group_position,
+                                 const NetworkEstimate& estimate) {
   constexpr std::int64_t kExpiriesAwaited = 16;
   const Group& group = scenario.roster.groups()[group_position];
   const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout_spread;
