@@ -51,7 +51,7 @@ std::vector<Row> lasting_rows() {
       lasting_replicas_row("simplex", 3),
       lasting_replicas_row("mysticeti", 8, 200),
       lasting_row("raft", "raft"),
-      lasting_row("pbft_without_quorum", "no_quorum", {}, 150),
+      lasting_row("pbft_view_change", "crashed_primary", {}, 300),
 
       lasting_mechanism_row("contract_net"),
       lasting_mechanism_row("vcg"),
