@@ -290,6 +290,22 @@ struct PbftShortNewView : RecordOf<PbftShortNewView> {
 };
 using PbftShortNewViewPtr = std::shared_ptr<const PbftShortNewView>;
 
+/// The evidence against a short NEW-VIEW, which is never sent. The primary has signed the digests of its view changes,
+/// so they bind it as if it had carried them. One invalid view change suffices, but wrong proposals need all of them.
+struct PbftNewViewEvidence : RecordOf<PbftNewViewEvidence> {
+  static constexpr std::string_view kName = "new_view_evidence";
+  PbftShortNewViewPtr news;
+  std::vector<PbftViewChangePtr> view_changes;  ///< They are in the order of their names.
+  static void fields(auto& self, auto& field) {
+    field("news", self.news);
+    field("view_changes", self.view_changes);
+  }
+  /// Requires the NEW-VIEW.
+  Pledge pledge() const { return news->pledge(); }
+  bool signed_by(AgentId signer, Court& court) const;
+  bool forbidden(AgentId signer, Court& court) const;
+};
+
 // Recovery.
 
 /// Sent instead of repeating a large VIEW-CHANGE: the sender has one for this view. A replica that lacks it fetches it.
@@ -351,6 +367,14 @@ struct PbftStatus : RecordOf<PbftStatus> {
   std::uint64_t highest = 0;  ///< slot of which it has heard
   std::uint64_t attempt = 0;  ///< moves on those who send what everyone has
   std::vector<Missing> missing;
+  // Each of these sets has a bit for each slot after `executed`, and refers to `view`.
+  std::uint32_t prepared = 0;   ///< The sender has enough prepares for these slots.
+  std::uint32_t committed = 0;  ///< The sender has enough commits for these slots.
+  std::uint32_t complete = 0;   ///< The sender has decided these slots, and has their batches.
+  /// True if the slot is in `slots`, which is one of the sets above.
+  bool lists(std::uint32_t slots, std::uint64_t sequence) const {
+    return sequence > executed && sequence - executed <= 32 && (slots >> (sequence - executed - 1) & 1U) != 0;
+  }
   static void fields(auto& self, auto& field) {
     field("view", self.view);
     field("active", self.active);
@@ -359,7 +383,24 @@ struct PbftStatus : RecordOf<PbftStatus> {
     field("highest", self.highest);
     field("attempt", self.attempt);
     field("missing", self.missing);
+    field("prepared", self.prepared);
+    field("committed", self.committed);
+    field("complete", self.complete);
   }
+};
+
+/// The position of a replica that has reconnected. A peer that is further answers with its own.
+struct PbftProbe : RecordOf<PbftProbe> {
+  static constexpr std::string_view kName = "pbft_probe";
+  std::uint64_t view = 0;
+  std::uint64_t executed = 0;
+  bool is_answer = false;
+  static void fields(auto& self, auto& field) {
+    field("view", self.view);
+    field("executed", self.executed);
+    field("is_answer", self.is_answer);
+  }
+  bool is_ahead_of(const PbftProbe& other) const { return view > other.view || executed > other.executed; }
 };
 
 // Catching up.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/estimates/message_flows.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/units.hpp"
@@ -56,14 +57,14 @@ void derive_attempts(ReliableOptions& options, const Derivation& derivation) {
 }
 
 /// A retransmission should wait until an acknowledgement could have arrived. So `timeout` allows for two round trips to
-/// the farthest agent, if that has just received a workload message from all others, and for the `syncs` of a durable
+/// the farthest agent, with the longest queue that the offered messages cause, and for the `syncs` of a durable
 /// receiver.
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
 
   const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages) + syncs, 2) + estimate.path().repair();
-  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in() + syncs, 2));
+  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after(estimate.queues().usual) + syncs, 2));
   const bool fixed = options.timer == RetryTimer::fixed;
   if (!fixed) {
     // The first measurement corrects a timeout that is too short.
@@ -79,8 +80,11 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
   if (!fixed && !derivation.given("timer"))
     derivation.at_least("least", options.least, std::max(kDefaultMinimumTimeout, loaded));
 
-  const Duration longest = std::max(timeout_given ? options.timeout : repeated(options.timeout, 4),
-                                    fixed ? Duration::zero() : options.least);
+  // After a pause, all senders probe their receiver once in each `cap`. That must take only a small part of its time.
+  const Duration probing =
+      std::max(repeated(options.timeout, 4), repeated(estimate.round_trip_after(estimate.queues().probes), 8));
+  const Duration longest =
+      std::max(timeout_given ? options.timeout : probing, fixed ? Duration::zero() : options.least);
   if (timeout_given && options.timeout > estimate.round_trip()) {
     derivation.at_least("cap", options.cap, longest, options.timeout, "it would shorten `timeout`");
   } else {
@@ -92,13 +96,20 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
 
   // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
   // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.
-  const Duration bursts = repeated(estimate.round_trip_after_fan_in(estimate.burst()), 2);
-  if (!fixed && estimate.burst() > 1)
-    derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
+  const Duration bursts = repeated(estimate.round_trip_after(estimate.queues().bursts), 2);
+  if (!fixed) derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
 
   if (options.deadline)
     derivation.at_least("deadline", *options.deadline, Duration::zero(), estimate.round_trip(),
                         "an acknowledgement takes that long, so messages expire although they arrive");
+}
+
+/// The first timeout suits a receiver that keeps up. If it pauses, each of its senders adds a probe to its queue with
+/// every timeout. So if that many probes take far longer than `timeout`, the backoff needs fewer steps to outlast them.
+void derive_backoff_factor(ReliableOptions& options, const LayerEstimate& estimate, const Derivation& derivation) {
+  constexpr std::uint32_t kSteepFactor = 4;
+  if (derivation.given("factor") || derivation.given("timeout")) return;
+  if (estimate.queues().probes > repeated(options.timeout, kSteepFactor)) options.factor = Factor::of(kSteepFactor);
 }
 
 void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
@@ -132,8 +143,10 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
   const LayerEstimate estimate(deployment);
   derive_exact_schedule(options, derivation);
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
+  derive_backoff_factor(options, estimate, derivation);
   derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
+  derive_buffer("buffer", options.buffer, kMessagesMax, deployment, derivation);
   note_unused_receiver_options(deployment, derivation);
   note_inner_order_at_restart(deployment, derivation);
 }

@@ -4,10 +4,13 @@
 
 #include "core/estimates/layer_holds.hpp"
 #include "core/groups/group_stack.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
 namespace {
+
+constexpr std::uint32_t kHistoryBundlesMax = 100'000'000;
 
 /// The time in which the capacity that the workload leaves unused carries one log entry to all members, and its
 /// replies. It tends to zero with the load, and is zero for a workload beyond the capacity, which no timer can make
@@ -65,8 +68,10 @@ const ParamTable& AtomicBroadcast::Options::params() {
           .derived()
           .add("history", &Options::history,
                "delivered bundles that a member keeps for others that have missed them; a member that is further "
-               "behind skips the older ones, and their authors report them as given up",
-               {.least = 1, .most = 100'000'000});
+               "behind skips the older ones, and their authors report them as given up. If not given, it is raised to "
+               "hold all that the workloads offer",
+               {.least = 1, .most = kHistoryBundlesMax})
+          .derived();
   return table;
 }
 
@@ -82,9 +87,12 @@ void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Der
   const AgentRange members = deployment.group.agents;
   const PathEstimate path = deployment.estimate.unheld().between(members, members);
 
-  // A heartbeat may queue behind one bundle of every member.
-  const std::uint64_t bytes = path.senders.payload_bytes + kOverheadBytes;
-  const Duration loaded = path.all_to_all({.bytes = bytes, .signatures = 1}) + path.message();
+  derive_buffer("history", options.history, kHistoryBundlesMax, deployment, derivation);
+
+  // A heartbeat may queue behind the leader's bundle, and behind one of every member that has something to send.
+  const MessageEstimate bundle{.bytes = path.senders.payload_bytes + kOverheadBytes, .signatures = 1};
+  const Duration offered = path.broadcast(bundle) + LayerEstimate(deployment).queues().usual;
+  const Duration loaded = std::min(offered, path.all_to_all(bundle)) + path.message();
   const Duration before = options.election_timeout;
   derivation.at_least("election_timeout", options.election_timeout, repeated(loaded, 4), path.round_trip(),
                       "a vote takes that long, so elections time out before they can be won");

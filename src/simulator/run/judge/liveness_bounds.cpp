@@ -92,6 +92,22 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
   return std::min(faulty, group.count / 2);
 }
 
+/// Election timeouts are spread so widely that the first ones expire alone. The result is the part of the spread in
+/// which so many of them expire that one is all but certain.
+Duration first_election_timeouts(const Scenario& scenario, std::size_t group_position,
+                                 const NetworkEstimate& estimate) {
+  constexpr std::int64_t kExpiriesAwaited = 16;
+  const Group& group = scenario.roster.groups()[group_position];
+  const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout_spread;
+  if (option.empty()) return {};
+
+  Duration spread{};
+  for (const Value* options : AgentOptions(estimate, group).all(group.protocol))
+    spread = std::max(spread, timer_option(options, option));
+  const auto electable = static_cast<std::int64_t>(electable_replicas(scenario, group_position));
+  return electable > kExpiriesAwaited ? spread / electable * kExpiriesAwaited : spread;
+}
+
 struct TemporaryFaults {
   Duration length{};  ///< The total time in which at least one is active.
   Time end = kStartOfRun;
@@ -253,6 +269,17 @@ Duration LivenessBounds::longest() const {
   return bound;
 }
 
+/// The result is at least the shortest derived bound, so that work which is merely late is reported with its latency.
+Duration LivenessBounds::longest_of_checks() const {
+  Duration bound = repeated(kRecoveryStepLeast, kRecoveryStepsPerBound);
+  for (std::size_t i = 0; i < scenario_.checks.size(); i++) {
+    const CheckerCatalog::Chosen chosen = check(i);
+    if (computes_own_bound(chosen)) return longest();
+    for (const std::string_view option : kBoundOptions) bound = std::max(bound, timer_option(&chosen.options, option));
+  }
+  return bound;
+}
+
 Duration LivenessBounds::declared_bound(std::string_view family) const {
   Duration bound{};
   for (const GroupSection& group : scenario_.groups)
@@ -380,7 +407,8 @@ Duration LivenessBounds::of_family(std::string_view family) const {
 
 Duration LivenessBounds::longest_timer(std::string_view family) const {
   Duration timer{};
-  for (const GroupSection& group : scenario_.groups)
+  for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
+    const GroupSection& group = scenario_.groups[i];
     for (const StackComponent& component : stack_components(group)) {
       const ComponentInfo& info = *component.info;
       const bool serves_all = info.kind == LayerKind::kName || info.family == kEveryFamily;
@@ -392,7 +420,9 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
                                  traits.stack.suspects_after});
       for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(info.name))
         for (const std::string_view path : paths) timer = std::max(timer, timer_option(options, path));
+      if (info.kind == ProtocolKind::kName) timer = std::max(timer, first_election_timeouts(scenario_, i, estimate_));
     }
+  }
   return timer;
 }
 
@@ -458,12 +488,13 @@ Duration LivenessBounds::leader_changes() const {
   return worst;
 }
 
-/// Any fault can cause one change, and replicas wait twice its time for a new leader that is faulty too.
+/// Replicas wait twice the time of a change for the new leader, and twice as long again for each further one. The time
+/// is that for a full log, which few changes have, so two for each faulty member suffice.
 Duration LivenessBounds::slow_leader_changes() const {
   Duration worst{};
   if (fault_windows(scenario_).empty()) return worst;
-  for (const GroupSection& section : scenario_.groups) {
-    const Group& group = *scenario_.roster.find(section.name);
+  for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
+    const Group& group = scenario_.roster.groups()[i];
     const auto leader_change = promises_of(group.protocol).leader_change;
     if (!leader_change) continue;
 
@@ -471,8 +502,13 @@ Duration LivenessBounds::slow_leader_changes() const {
     if (!options) continue;
     const Duration each = leader_change(
         *options, {.roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate_});
-    if (each > timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout))
-      worst = std::max(worst, repeated(each, std::uint64_t{2} * std::max(faulty_members(scenario_, section), 1U)));
+    if (each <= timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout)) continue;
+
+    const FailedViews views = views_of_faulty_leaders(scenario_, i);
+    const std::uint64_t waits =
+        std::min(views.timeouts, std::uint64_t{2} * faulty_members(scenario_, scenario_.groups[i]));
+    const bool may_change = views.count > 0 || views.may_replace_honest_leader;
+    if (may_change) worst = std::max(worst, repeated(each, std::max<std::uint64_t>(waits, 2)));
   }
   return worst;
 }

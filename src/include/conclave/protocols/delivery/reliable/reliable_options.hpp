@@ -69,7 +69,7 @@ Params<Options> retry_schedule_params() {
   return Params<Options>()
       .add("timer", &Options::timer,
            "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
-           "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
+           "sender's first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .derived()
       .may_differ()
       .add("timeout", &Options::timeout,
@@ -87,11 +87,15 @@ Params<Options> retry_schedule_params() {
       .derived()
       .may_differ()
       .only_if("the timer is adaptive", has_adaptive_timer)
-      .add("factor", &Options::factor, "backoff: each further wait is longer by this factor", {.least = Factor::of(1)})
+      .add("factor", &Options::factor,
+           "backoff: each further wait is longer by this factor. If neither this nor `timeout` is given, it is 4 if a "
+           "receiver needs more than 4 times `timeout` for one message of each of its senders",
+           {.least = Factor::of(1)})
+      .derived()
       .may_differ()
       .add("cap", &Options::cap,
            "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
-           "derived `timeout`",
+           "derived `timeout` and 8 times what a receiver needs for one message of each of its senders",
            {.least = Duration(1)})
       .derived()
       .may_differ()
@@ -132,8 +136,10 @@ Params<Options> reliable_params() {
       .derived()
       .only_if("congestion_control is true")
       .add("buffer", &Options::buffer,
-           "maximum number of unacknowledged messages for one receiver; further ones are given up",
+           "maximum number of unacknowledged messages for one receiver; further ones are given up. If not given, it "
+           "is raised to hold all that the workloads offer",
            {.least = 1, .most = kMessagesMax})
+      .derived()
       .add("credit", &Options::credit,
            "messages in flight that this agent allows each of its senders, from their first message on",
            {.least = 1, .most = kMessagesMax})
