@@ -236,14 +236,14 @@ RunCauses ordered_causes(RunCauses causes, const FinishedRun& run) {
 bool needs_explanation(const RunEvidence& evidence, std::span<const ExpectedValue> missed) {
   const UndoneWork& undone = evidence.measurements.undone;
   if (evidence.run.result.end.interrupted) return false;
-  return !evidence.verdicts.passed() || undone.is_incomplete() || undone.is_saturated || !missed.empty();
+  return !evidence.verdicts.passed() || undone.is_incomplete() || undone.is_saturated() || !missed.empty();
 }
 
 /// True if a run that passes has still been too slow.
 bool is_slow_pass(const RunEvidence& evidence, std::span<const ExpectedValue> missed) {
   const auto is_time = [](const ExpectedValue& value) { return unit_of_path(value.path) == "ns"; };
   return evidence.verdicts.passed() &&
-         (evidence.measurements.undone.is_saturated || std::ranges::any_of(missed, is_time));
+         (evidence.measurements.undone.is_saturated() || std::ranges::any_of(missed, is_time));
 }
 
 /// Returns the properties of the failed checks. A check that is untested, or that declares no property, may have failed

@@ -27,11 +27,20 @@ struct InstanceResult {
   std::vector<OutcomeResult> outcomes{};  ///< only their summaries
 };
 
+/// A kind of work whose service went on while its backlog kept growing, in the whole run or in one instance.
+struct SaturatedWork {
+  std::string kind;
+  /// A link, processor, disk or executor was busy, or a window of the protocol was full. Otherwise the limit can also
+  /// be a timer or an attack.
+  bool has_full_resource = false;
+};
+
 struct UndoneWork {
   std::vector<WorkCount> incomplete{};  ///< Some work of each of these kinds has failed or is overdue.
   bool is_overdue = false;
-  bool is_saturated = false;  ///< The backlog of some work kept growing.
+  std::vector<SaturatedWork> saturated{};
 
+  bool is_saturated() const { return !saturated.empty(); }
   bool is_incomplete() const { return !incomplete.empty(); }
 };
 

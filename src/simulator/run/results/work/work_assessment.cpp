@@ -209,6 +209,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     add_unsteady_throughput(*entry.account, end.at, has_busy_resource, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
+    found.saturated_kinds.push_back({entry.name, has_busy_resource || window.has_value()});
   }
 
   for (const Outcome* outcome : outcomes)
@@ -228,6 +229,16 @@ void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssess
     for (const WorkCount& work : instance.incomplete_counts)
       if (std::ranges::count(totals.incomplete_counts, work.kind, &WorkCount::kind) == 0)
         totals.incomplete_counts.push_back(work);
+
+  for (const WorkAssessment& instance : instances)
+    for (const SaturatedWork& work : instance.saturated_kinds) {
+      const auto known = std::ranges::find(totals.saturated_kinds, work.kind, &SaturatedWork::kind);
+      if (known == totals.saturated_kinds.end()) {
+        totals.saturated_kinds.push_back(work);
+      } else {
+        known->has_full_resource = known->has_full_resource || work.has_full_resource;
+      }
+    }
 
   for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::incomplete)) {
     const auto total = advisory_about(finding.kind, totals.incomplete);

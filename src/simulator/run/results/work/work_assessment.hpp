@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
+#include "simulator/run/results/phases/measurements.hpp"
 #include "simulator/run/results/usage/bottleneck.hpp"
 #include "simulator/run/results/work/work_ledger.hpp"
 
@@ -21,6 +22,7 @@ struct WorkAssessment {
   /// Each list has at most one advisory for each kind of work, which its value `work` names.
   std::vector<Advisory> incomplete, saturated;
   std::vector<WorkCount> incomplete_counts;  ///< Each advisory of `incomplete` is made from one of these.
+  std::vector<SaturatedWork> saturated_kinds;
   bool has_overdue = false;                  ///< some work waited for longer than in a sound run
 };
 

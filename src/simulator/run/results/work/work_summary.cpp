@@ -67,8 +67,7 @@ UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, co
   warn_of_empty_period(run.scenario, over_time, advisories);
 
   advisories.warnings.insert(advisories.warnings.end(), work.incomplete.begin(), work.incomplete.end());
-  return {
-      .incomplete = work.incomplete_counts, .is_overdue = work.has_overdue, .is_saturated = !work.saturated.empty()};
+  return {.incomplete = work.incomplete_counts, .is_overdue = work.has_overdue, .saturated = work.saturated_kinds};
 }
 
 nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
