@@ -67,7 +67,7 @@ std::vector<ResultKeys> work_timing_keys() {
       {"active_until_ns", "the later end of the period and of the last unit; the end of the run if a unit is open"},
       {"saturated backlog_growth_per_s",
        "whether the backlog kept growing while work was offered, and how fast. `saturated` is null if work was offered "
-       "at too few instants to tell"},
+       "at too few instants to tell, or if far less of it ended meanwhile, but for a reason such as an outage"},
       {"bottleneck$",
        "why the backlog grew: the busiest link, processor, disk or executor, if it was busy for 80% of the period of "
        "the work. Otherwise it is another limit that the run has measured, such as the uplinks of rotating leaders, a "

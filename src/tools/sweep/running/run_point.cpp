@@ -40,8 +40,9 @@ struct PointFigures {
   std::string resolved, packed_results, advisories, settings;
   std::vector<RunInput> inputs;
   std::string histograms;
+  bool has_kept_up = false;
   auto members() {
-    return std::tie(metrics, missing, resolved, packed_results, advisories, settings, inputs, histograms);
+    return std::tie(metrics, missing, resolved, packed_results, advisories, settings, inputs, histograms, has_kept_up);
   }
 };
 
@@ -117,6 +118,11 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
       figures.missing.emplace_back(spec.name, suggestion(spec.path, number_paths(results)));
     }
   }
+}
+
+bool has_kept_up(const SortedJson& results) {
+  const auto performance = results.find("performance");
+  return performance != results.end() && performance->contains("saturated") && performance->at("saturated") == false;
 }
 
 /// Returns the RunRecord::histograms of the metrics that keep_metrics() has found.
@@ -209,6 +215,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   figures.resolved = std::move(resolved);
   keep_metrics(campaign.sweep.metrics, results, figures);
   figures.histograms = histograms_of(campaign.sweep.metrics, results, figures.metrics);
+  figures.has_kept_up = has_kept_up(results);
   figures.packed_results = pack_results(results);
 
   SortedJson& advisories = results.at("advisories");
@@ -275,7 +282,8 @@ RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::stri
                 .packed_results = std::move(figures.packed_results),
                 .advisories = std::move(figures.advisories),
                 .settings = std::move(figures.settings),
-                .histograms = std::move(figures.histograms)};
+                .histograms = std::move(figures.histograms),
+                .has_kept_up = figures.has_kept_up};
   store_verdict(verdict, run);
   missing.insert(figures.missing.begin(), figures.missing.end());
 

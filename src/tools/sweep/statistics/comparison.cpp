@@ -270,7 +270,7 @@ class SweepComparison {
     return std::ranges::all_of(designs_, [&](const std::string& design) {
       const auto cell = cells_.find({group, design, column});
       const PointCaveats caveats = cell == cells_.end() ? PointCaveats() : statistics_.caveats(cell->second);
-      return caveats.failed + caveats.saturated + caveats.incomplete == 0;
+      return caveats.kept_up == caveats.runs && caveats.failed + caveats.saturated + caveats.incomplete == 0;
     });
   }
 

@@ -215,6 +215,7 @@ void PointStatistics::add(const RunRecord& run) {
 
   caveats_.resize(std::max(caveats_.size(), run.point + 1));
   caveats_[run.point].add(stored_verdict(run));
+  caveats_[run.point].kept_up += run.has_kept_up;
 }
 
 std::vector<std::string> PointStatistics::series_labels() const {

@@ -75,6 +75,7 @@ struct PointCaveats {
   std::size_t with_results = 0;
   std::size_t failed = 0;  ///< without results, or with a failed check
   std::size_t saturated = 0;
+  std::size_t kept_up = 0;         ///< See RunRecord::has_kept_up. Only PointStatistics counts these.
   std::size_t incomplete = 0;      ///< some work failed, was dropped or is overdue
   std::size_t partly_counted = 0;  ///< The metrics leave out work of Byzantine or crashed agents.
 

@@ -120,6 +120,7 @@ Json to_json(const RunRecord& run) {
   if (!run.notes.empty()) line["notes"] = run.notes;
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
   if (!run.histograms.empty()) line["histograms"] = run.histograms;
+  if (run.has_kept_up) line["has_kept_up"] = true;
   if (!run.settings.empty()) line["settings"] = run.settings;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
   if (!run.packed_results.empty()) {
@@ -155,6 +156,7 @@ RunRecord run_of(const Json& line) {
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");
   run.histograms = line.value("histograms", "");
+  run.has_kept_up = line.value("has_kept_up", false);
   run.settings = line.value("settings", "");
   run.results_key = line.value("results_key", "");
   run.packed_results = from_base64(line.value("packed_results", ""));

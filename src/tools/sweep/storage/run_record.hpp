@@ -64,6 +64,8 @@ struct RunRecord {
   std::string settings{};
   /// The RunHistograms::text() of the metrics that are percentiles. Versions up to 0.14 stored none.
   std::string histograms{};
+  /// True if `performance.saturated` is false, and neither true nor null. Versions up to 0.15 did not store it.
+  bool has_kept_up = false;
 
   bool ok() const { return status == kRunOk; }
 };

@@ -132,6 +132,11 @@ CREATE TABLE IF NOT EXISTS run_histograms (
   histograms TEXT NOT NULL  -- JSON, see RunRecord::histograms
 ) STRICT;
 )";
+constexpr const char* kRunsKeptUp = R"(
+CREATE TABLE IF NOT EXISTS runs_kept_up (
+  run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE  -- see RunRecord::has_kept_up
+) STRICT;
+)";
 
 /// Takes runs out of the current campaign and frees their keys. A further condition follows.
 constexpr std::string_view kSupersede =
@@ -214,6 +219,7 @@ struct Store::Parts {
   bool has_advisories = false;
   bool has_settings = false;
   bool has_histograms = false;
+  bool has_runs_kept_up = false;
   bool has_reworded_checks = false;  ///< only in a file that an earlier version has written
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
   bool has_whole_results = false;
@@ -343,6 +349,8 @@ struct Store::Parts {
 
     if (writing && !has_table("run_histograms")) transact([&] { database->exec(kHistograms); });
     has_histograms = has_table("run_histograms");
+    if (writing && !has_table("runs_kept_up")) transact([&] { database->exec(kRunsKeptUp); });
+    has_runs_kept_up = has_table("runs_kept_up");
     last_earlier_run = database->execAndGet("SELECT coalesce(max(id), 0) FROM runs").getInt64();
   }
 
@@ -492,6 +500,9 @@ struct Store::Parts {
     if (has_histograms)
       each_row("SELECT histograms, '' FROM run_histograms WHERE run = ?",
                [&](const std::string& histograms, const std::string&) { run.histograms = histograms; });
+    if (has_runs_kept_up)
+      each_row("SELECT '', '' FROM runs_kept_up WHERE run = ?",
+               [&](const std::string&, const std::string&) { run.has_kept_up = true; });
     if (has_settings)
       each_row("SELECT settings, '' FROM run_settings WHERE run = ?",
                [&](const std::string& settings, const std::string&) { run.settings = settings; });
@@ -520,6 +531,7 @@ struct Store::Parts {
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);
     if (!run.histograms.empty()) insert_row("INSERT OR REPLACE INTO run_histograms VALUES (?, ?)", run.histograms);
+    if (run.has_kept_up) insert_row("INSERT OR REPLACE INTO runs_kept_up VALUES (?)");
     if (!run.settings.empty()) insert_row("INSERT OR REPLACE INTO run_settings VALUES (?, ?)", run.settings);
     if (!run.packed_results.empty()) {
       SQLite::Statement& statement = prepared("INSERT OR REPLACE INTO run_results VALUES (?, ?, ?)");

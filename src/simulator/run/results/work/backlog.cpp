@@ -67,7 +67,7 @@ double rise_per_s(double rise, Duration length) {
 
 /// While an empty pipeline fills, later units take no longer than earlier ones. This needs few units, but recognises
 /// only a queue that is served roughly in order.
-bool later_units_took_longer(std::span<const BacklogStep> steps) {
+bool later_units_took_longer(std::span<const BacklogStep> steps, double standard_errors = 2) {
   LatencySample all, earlier, later;
   for (const BacklogStep& step : steps) all.add(step.latency);
   for (const BacklogStep& step : steps) {
@@ -77,7 +77,7 @@ bool later_units_took_longer(std::span<const BacklogStep> steps) {
 
   if (earlier.count < 2 || later.count < 2) return false;
   const double standard_error = std::sqrt(earlier.variance_of_mean() + later.variance_of_mean());
-  return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), 2 * standard_error);
+  return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), standard_errors * standard_error);
 }
 
 /// By how much the backlog grew in these steps.
@@ -155,8 +155,8 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   return overloaded ? rise_per_s(whole > 0 ? whole : 2 * second_half, length) : 0;
 }
 
-/// The start of the longest sequence of steps in which no unit ended.
-Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers) {
+/// The longest sequence of steps in which no unit ended.
+std::span<const BacklogStep> longest_gap(std::span<const BacklogStep> steps) {
   std::size_t start = 0, longest = 0, length = 0;
   for (std::size_t i = 0; i < steps.size(); i++) {
     length = steps[i].ended > 0 ? 0 : length + 1;
@@ -164,7 +164,11 @@ Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers)
     longest = length;
     start = i + 1 - length;
   }
+  return steps.subspan(start, longest);
+}
 
+Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers) {
+  const std::ptrdiff_t start = longest_gap(steps).data() - steps.data();
   const double share = static_cast<double>(start) / static_cast<double>(steps.size());
   return offers.from + std::chrono::duration_cast<Duration>((offers.until - offers.from) * share);
 }
@@ -242,6 +246,67 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
   return steps;
 }
 
+/// Units that end at less than this share of the offered rate do not keep up with it.
+constexpr double kKeptUpShareLeast = 0.9;
+
+double offered_in(std::span<const BacklogStep> steps) {
+  double offered = 0;
+  for (const BacklogStep& step : steps) offered += step.offered;
+  return offered;
+}
+
+/// True if far fewer units ended than were offered, in all steps or in the later ones. The limit for all steps is
+/// wider, because a sound system ends none during its first latency.
+bool has_large_shortfall(std::span<const BacklogStep> steps) {
+  constexpr double kOpenShareMost = 0.25;
+  if (steps.back().backlog > kOpenShareMost * offered_in(steps)) return true;
+
+  // The means of the second and the last quarter do not depend on when the latest batch has ended.
+  const std::size_t quarter = steps.size() / 4;
+  double rise = 0;
+  for (std::size_t i = quarter; i < 2 * quarter; i++)
+    rise += (steps[i + 2 * quarter].backlog - steps[i].backlog) / static_cast<double>(quarter);
+
+  const double offered = offered_in(steps.last(2 * quarter));
+  return rise > std::max((1 - kKeptUpShareLeast) * offered, std::sqrt(offered));
+}
+
+/// The growth of the backlog per second from the first ending on; 0 unless service went on below the offered rate and
+/// the waits grew. It needs no steady rise, which a few large batches do not give.
+double served_shortfall_per_s(std::span<const BacklogStep> steps, Duration length) {
+  constexpr double kStandardErrors = 3;
+  const std::span served(std::ranges::find_if(steps, [](const BacklogStep& step) { return step.ended > 0; }),
+                         steps.end());
+  const std::span<const BacklogStep> gap = longest_gap(served);
+  if (2 * gap.size() >= served.size() || cleared_backlog(steps)) return 0;
+
+  // One gap is an outage, or a pipeline that has become longer. So the shortfall must remain without it.
+  const double ended = offered_in(steps) - steps.back().backlog;
+  if (ended >= kKeptUpShareLeast * (offered_in(served) - offered_in(gap))) return 0;
+
+  // A backlog can drain much faster once the offers have stopped. Then only the units whose turn had come by that time
+  // show the growing waits.
+  std::size_t reached = 0;
+  for (double offered = 0; reached < steps.size() && offered < ended; reached++) offered += steps[reached].offered;
+  if (!later_units_took_longer(steps.first(reached), kStandardErrors) &&
+      !later_units_took_longer(steps, kStandardErrors))
+    return 0;
+
+  const double served_share = static_cast<double>(served.size()) / static_cast<double>(steps.size());
+  return backlog_gain(served) / (served_share * seconds(length));
+}
+
+/// Withdraws the result `false` if far fewer units ended than were offered. This covers the whole period of the offers,
+/// also after the last completion.
+void add_shortfall(BacklogTrend& trend, const WorkAccount& account, Time end, Time lost_before, Time oldest_open) {
+  const TimeWindow offers = account.offer_period(end);
+  const std::vector<BacklogStep> steps = backlog_steps(account, end, offers, lost_before, oldest_open, std::nullopt);
+  if (!has_large_shortfall(steps)) return;
+
+  trend.growth_per_s = served_shortfall_per_s(steps, offers.until - offers.from);
+  trend.saturated = trend.growth_per_s > 0 ? std::optional(true) : std::nullopt;
+}
+
 /// In a severe overload, votes or acknowledgements queue behind the new work. Almost nothing then completes until the
 /// offers stop, so the completions look like a stall or a pipeline that fills, and only the resource shows the cause.
 void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, const WorkResources& resources) {
@@ -291,6 +356,9 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
 
   // This saves the sound runs a further pass over their units.
   const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
+  const bool could_tell = trend.saturated.has_value();
+  if (trend.saturated == false && !all_were_quick) add_shortfall(trend, account, end, last - usual, oldest_open);
+
   // The tasks of one job are a single batch, even if a link hands them over one after the other.
   const bool is_batch =
       !account.kind().declared && worst > Duration::zero() && offers.until - offers.from < quickest / 16;
@@ -303,7 +371,7 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
 
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
-  const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();
+  const bool is_flow = trend.saturated != true && (could_tell || account.kind().declared.has_value());
   trend.only_in_flight =
       is_flow && worst > Duration::zero() && end - oldest_open <= std::min(usual, (end - offers.from) / 4);
   return trend;

@@ -4,6 +4,9 @@
 // catches up, and an empty pipeline that fills do not count. A rise always counts if a link or message handler of the
 // work's family was congested, unless the work has no workload and was all offered in a fraction of its least latency.
 //
+// The result is never `false` if far fewer units ended than were offered, where lost units count as ended. Such a
+// shortfall is an overload if service went on and the waits grew. An outage or a pipeline that fills gives no result.
+//
 // The test reads only units of work, so it serves every kind of work. A threshold on utilisation would miss limits that
 // are not resources, such as a client's sessions or a provider's quota. The test is statistical, so a short run can
 // miss a slight overload.
@@ -27,7 +30,7 @@
 namespace conclave {
 
 struct BacklogTrend {
-  /// It is empty if work was offered at too few instants to tell.
+  /// It is empty if work was offered at too few instants to tell, or if a large shortfall has another cause.
   std::optional<bool> saturated{};
   double growth_per_s = 0;  ///< in units, over the part of the period in which it grew; 0 unless saturated
   /// The time from the start of the offers until the last completion.
