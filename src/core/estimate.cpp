@@ -14,11 +14,18 @@ namespace conclave {
 
 namespace {
 
+constexpr std::uint64_t kBytesPerMb = 1'000'000;
+
 Duration time_on_link(Bandwidth bandwidth, std::uint64_t bytes) {
   if (bandwidth.bits_per_second == 0) return {};
   __extension__ using Wide = unsigned __int128;
   const Wide ns = (Wide{bytes} * 8'000'000'000 + bandwidth.bits_per_second - 1) / bandwidth.bits_per_second;
   return ns < static_cast<Wide>(kLongestDuration.count()) ? Duration(static_cast<std::int64_t>(ns)) : kLongestDuration;
+}
+
+Bandwidth rate_of_time_per_mb(Duration per_mb) {
+  if (per_mb <= Duration::zero()) return {0};
+  return {std::max<std::uint64_t>(kBytesPerMb * 8'000'000'000 / static_cast<std::uint64_t>(per_mb.count()), 1)};
 }
 
 Duration window_delay(const PathEstimate& path, std::uint64_t bytes) {
@@ -46,7 +53,7 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
   const std::uint64_t bytes =
       path.initial_window > 0 ? with_segment_headers(sent.bytes) : sent.bytes + path.header_bytes;
   const Duration sending = path.senders.handling + (sent.signatures > 0 ? path.senders.sign : Duration::zero());
-  const Duration processing = path.receivers.handling + repeated(path.receivers.verify, sent.signatures);
+  const Duration processing = path.receivers.handling_of(sent.bytes) + repeated(path.receivers.verify, sent.signatures);
 
   const Duration crossing = time_on_link(path.bandwidth, bytes);
   const Duration downlink = path.receivers.transmission(bytes);
@@ -84,12 +91,27 @@ Duration repeated(Duration duration, std::uint64_t count) {
   return count > most ? kLongestDuration : duration * static_cast<std::int64_t>(count);
 }
 
+Duration time_for_bytes(Duration per_mb, std::uint64_t bytes) {
+  if (per_mb <= Duration::zero()) return {};
+  __extension__ using Wide = unsigned __int128;
+  const Wide ns = (static_cast<Wide>(per_mb.count()) * bytes + kBytesPerMb - 1) / kBytesPerMb;
+  return ns < static_cast<Wide>(kLongestDuration.count()) ? Duration(static_cast<std::int64_t>(ns)) : kLongestDuration;
+}
+
 Bandwidth narrower(Bandwidth a, Bandwidth b) {
   return a.bits_per_second == 0 || (b.bits_per_second > 0 && b < a) ? b : a;
 }
 
 Duration AgentsEstimate::transmission(std::uint64_t bytes) const {
   return time_on_link(bandwidth, bytes);
+}
+
+Duration AgentsEstimate::handling_of(std::uint64_t bytes) const {
+  return std::min(handling + time_for_bytes(handling_per_mb, bytes), kLongestDuration);
+}
+
+Bandwidth AgentsEstimate::handling_rate() const {
+  return rate_of_time_per_mb(handling_per_mb);
 }
 
 Duration PathEstimate::message(MessageEstimate sent) const {
@@ -136,7 +158,9 @@ PathEstimate PathEstimate::all_at_once() const {
 }
 
 Bandwidth PathEstimate::pair_bandwidth() const {
-  return narrower(bandwidth, connection);
+  const Bandwidth carried = narrower(bandwidth, connection);
+  if (receivers.handling_per_mb == Duration::zero()) return carried;
+  return rate_of_time_per_mb(time_on_link(carried, kBytesPerMb) + receivers.handling_per_mb);
 }
 
 Duration PathEstimate::sending(std::uint64_t bytes) const {

@@ -181,6 +181,8 @@ PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profil
   path.receivers.bandwidth = scaled_bandwidth(share, 1, copies);
   path.receivers.download = {0};
   path.receivers.handling = repeated(direct.receivers.handling, copies) + direct.receivers.verify;
+  // The relays on its way handle its bytes too, one after the other.
+  path.receivers.handling_per_mb = repeated(direct.receivers.handling_per_mb, copies + hops - 1);
   return path;
 }
 

@@ -100,6 +100,7 @@ class StallTimeline {
 
  private:
   static constexpr Duration kInstant{1};
+  static constexpr std::uint64_t kHeaderBytes = 256;  ///< An ordinary message has no more beside its payload.
 
   /// The latest step of an agent, and its stalls so far.
   struct Steps {
@@ -138,7 +139,8 @@ class StallTimeline {
     Steps& steps = found->second;
     if (first) {
       const AgentsEstimate costs = estimate_.of(roster_.group_of(agent).agents);
-      steps.cost = costs.handling + costs.verify + costs.sign;
+      const std::uint64_t largest = estimate_.of({AgentId{0}, roster_.size()}).payload_bytes;
+      steps.cost = costs.handling_of(largest + kHeaderBytes) + costs.verify + costs.sign;
     }
 
     const Time previous = now - steps.cost - kInstant;

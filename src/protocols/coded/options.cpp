@@ -19,7 +19,6 @@ constexpr std::uint32_t kSliceFragmentsMax = 1024;
 /// With one fragment per member, one broadcast among this many members takes 25 million messages.
 constexpr std::uint32_t kRelayingMembersMax = 5000;
 constexpr std::uint64_t kFragmentBytesMax = std::uint64_t{1} << 31;
-constexpr std::uint64_t kMegabyte = 1'000'000;
 
 __extension__ using WideProduct = unsigned __int128;
 
@@ -27,11 +26,6 @@ __extension__ using WideProduct = unsigned __int128;
 std::uint64_t scaled_up(std::uint64_t value, std::uint64_t factor, std::uint64_t divisor) {
   return static_cast<std::uint64_t>(
       std::min((WideProduct{value} * factor + divisor - 1) / divisor, WideProduct{1} << 62));
-}
-
-Duration time_for_bytes(Duration per_megabyte, std::uint64_t bytes) {
-  const std::uint64_t ns = scaled_up(static_cast<std::uint64_t>(per_megabyte.count()), bytes, kMegabyte);
-  return std::min(Duration(static_cast<std::int64_t>(ns)), kLongestDuration);
 }
 
 /// The most members that together hold less than a third of the stake.
@@ -235,7 +229,9 @@ Duration CodingPlan::repair_wait(const CodedLayout& layout) const {
   const std::uint64_t each = layout.fragment_bytes() + CodedFragments::kFragmentHeaderBytes + headers;
   const MessageEstimate relayed{.bytes = CodedFragments::kHeaderBytes + fragments_per_relay(layout) * each};
   const Duration transmission = repeated(hop_.broadcast(relayed) - hop_.message(), 2);
-  const Duration handling = repeated(hop_.receivers.handling, messages_per_member(layout));
+  const std::uint64_t received_bytes = std::uint64_t{layout.slices} * layout.fragments * each;
+  const Duration handling = repeated(hop_.receivers.handling, messages_per_member(layout)) +
+                            time_for_bytes(hop_.receivers.handling_per_mb, received_bytes);
   return std::min(options_.repair_after + transmission + handling, kLongestDuration);
 }
 

@@ -133,6 +133,11 @@ std::uint32_t registration_block(const MemberOptions& options, const AgentsEstim
   return has_bundles(options, members) ? profile_block(members.count, members.handling, options.heartbeat) : 0;
 }
 
+/// The time that a receiver's link or processor needs for further bytes in the messages that it gets anyway.
+Duration time_to_receive(const PathEstimate& path, std::uint64_t bytes) {
+  return std::max(path.receiving(bytes), time_for_bytes(path.receivers.handling_per_mb, bytes));
+}
+
 /// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders. The
 /// timers allow for it, because a member must not be suspected while its heartbeat waits in a queue.
 Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job, std::uint64_t span) {
@@ -147,23 +152,25 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
   const std::uint64_t bundled = std::min(members, std::max(span * options.window, block > 0 ? block : results));
   const std::uint64_t inputs = has_bundles(options, path.receivers) ? bundled : results;
   const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, inputs) +
-                            (results > inputs ? path.receiving(order.bytes * (results - inputs)) : Duration());
+                            time_to_receive(path, order.bytes * (results - std::min(results, inputs)));
   return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
 }
 
 /// The longest time that a heartbeat waits behind transfers. Each of those has an equal share of a link, so it
-/// waits for about one packet of each subordinate. Under TCP it waits for all that the connections have sent.
+/// waits for about one packet of each subordinate. Under TCP it waits for all that the connections have sent. It
+/// then waits for the receiver to handle them, because transfers that share a link end together.
 Duration wait_behind_transfers(const PathEstimate& path, const JobSize& job, std::uint64_t span) {
   constexpr std::uint64_t kPacketBytes = 1500;
+  const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);
+  const Duration handling = repeated(time_for_bytes(path.receivers.handling_per_mb, job.transfer_bytes), transfers);
   if (path.initial_window == 0) {
     const std::uint64_t ahead = std::min(job.tasks, span) * std::min(job.transfer_bytes, kPacketBytes);
-    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(ahead);
+    return AgentsEstimate{.bandwidth = path.bandwidth}.transmission(ahead) + handling;
   }
 
-  const std::uint64_t transfers = std::min<std::uint64_t>(job.tasks, path.senders.count - 1);
   const std::uint64_t buffer_bytes = path.window_bytes + path.window_bytes / 5;  // A window is 5/6 of a send buffer.
   const std::uint64_t bytes = transfers * std::min(job.transfer_bytes, buffer_bytes);
-  return std::max(path.receiving(bytes), path.sending(bytes));
+  return std::max(path.receiving(bytes), path.sending(bytes)) + handling;
 }
 
 /// The tasks of the root's longest busy period, if it begins after `start` and needs `each` for a result.
@@ -208,14 +215,15 @@ Duration queue_of_results(const MemberOptions& options, const AgentsEstimate& me
 Duration result_queue_time(const MemberOptions& options, const AgentsEstimate& members,
                            const std::vector<OwnerLoad>& owners, std::uint32_t span) {
   constexpr std::int64_t kVerifyStretch = 4;
-  const Duration single = members.handling + members.verify;
+  const std::uint64_t result_bytes = kOrderBytes + (owners.empty() ? 0 : largest_job(owners).data_bytes);
+  const Duration single = members.handling_of(result_bytes) + members.verify;
   const bool has_window = !may_lack_window(options);
   if (!has_bundles(options, members))
     return queue_of_results(options, members, owners, members.count, single, has_window);
 
   const Duration of_team = queue_of_results(options, members, owners, span, single, true);
   if (span + 1 >= members.count && has_window) return of_team;
-  const Duration verifying = members.verify * kVerifyStretch;
+  const Duration verifying = (members.verify + time_for_bytes(members.handling_per_mb, result_bytes)) * kVerifyStretch;
   return std::max(of_team, queue_of_results(options, members, owners, members.count, verifying, has_window));
 }
 
@@ -226,7 +234,7 @@ Duration registration_queue_time(const MemberOptions& options, const PathEstimat
   if (block == 0) return path.fan_in(kSmallMessage) - path.worst;
 
   // A collector handles its block, and the elector then has one input from each collector.
-  return path.fan_in(kSmallMessage, 2 * (block + 2)) + path.worst + path.receiving(kSignedProfileBytes * members) +
+  return path.fan_in(kSmallMessage, 2 * (block + 2)) + path.worst + time_to_receive(path, kSignedProfileBytes * members) +
          repeated(path.receivers.verify, members);
 }
 
@@ -456,7 +464,8 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .verify = path.receivers.verify,
           .rebalance = options.rebalance.value_or(true),
           .lead_cost = options.message_cost,
-          .bundles = has_bundles(options, path.receivers)};
+          .bundles = has_bundles(options, path.receivers),
+          .handling_per_mb = path.receivers.handling_per_mb};
 }
 
 void derive_cores(MemberOptions& options, const Deployment& deployment, const Derivation& derivation) {

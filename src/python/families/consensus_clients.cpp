@@ -101,7 +101,7 @@ std::uint64_t ConsensusClients::submit(const View& view, const std::string& grou
 void ConsensusClients::report_offer(AgentId group_first, const View& view, std::uint64_t request, Outbox& out) const {
   if (!offered_) return;
   const AgentsEstimate costs = deployment_.estimate.of(deployment_.group.agents);
-  if (*offered_ == true_time(view) + costs.handling + costs.sign + out.spent()) return;
+  if (*offered_ == true_time(view) + costs.handling_of(costs.payload_bytes) + costs.sign + out.spent()) return;
   out.emit(GroupAddressed{.group_first = group_first});
   out.emit(RequestQueued{.request = request, .offered_ns = static_cast<std::uint64_t>(nanoseconds(*offered_))});
 }

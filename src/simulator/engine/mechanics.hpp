@@ -24,11 +24,13 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "core/estimate.hpp"
 #include "core/faults/raw_bytes.hpp"
 #include "core/hosting/work_control.hpp"
 #include "core/work/run_end.hpp"
 #include "core/work/unpaced_workload.hpp"
 #include "simulator/engine/agents/agent_process.hpp"
+#include "simulator/engine/agents/message_sizes.hpp"
 #include "simulator/engine/departure.hpp"
 #include "simulator/engine/event_queue.hpp"
 #include "simulator/engine/handover.hpp"
@@ -123,7 +125,9 @@ class Mechanics {
   }
   View view_of(Agent& agent);
   /// Leaves the effects in `out_`, and returns how long the step takes at the reference speed.
-  Duration run_protocol(Agent& agent, const Input& input);
+  Duration run_protocol(Agent& agent, const Input& input, const Carried* message);
+  /// The time that `handling_per_mb` adds to the step for this input.
+  Duration take_time_for_bytes(const Agent& agent, const Input& input, const Carried* message);
 
   /// When the agent's process or host next changes its state.
   Time next_stop(const Agent& agent) const;
@@ -139,6 +143,7 @@ class Mechanics {
   static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
   void take_up_beside_disk(Agent& agent);
   static bool is_void(Agent& agent, const WaitingInput& input);
+  Duration handling_of(const Agent& agent, const WaitingInput& input);
   bool handle_ahead(Agent& agent, Time sync_end);
   Time await_executor(Agent& agent, Processors::Turn turn);
 
@@ -314,6 +319,7 @@ class Mechanics {
   std::unique_ptr<QueuedTransport> queues_;  ///< null under TCP and in the flow model
   LinkQueueOfStep link_queue_{*this};
   BurstStore bursts_;
+  MessageSizes sizes_;
 };
 
 template <class Derived>
@@ -697,12 +703,30 @@ template <class Derived>
 }
 
 template <class Derived>
-[[gnu::always_inline]] inline Duration Mechanics<Derived>::run_protocol(Agent& agent, const Input& input) {
+[[gnu::always_inline]] inline Duration Mechanics<Derived>::run_protocol(Agent& agent, const Input& input,
+                                                                        const Carried* message) {
   if (StepBeacon::current) [[unlikely]]
     StepBeacon::current->note_step(agent.id, now_);
   out_.clear();
   agent.protocol->step(view_of(agent), input, out_);
-  return agent.handling - std::exchange(waived_handling_, {}) + agent.crypto.take_spent() + out_.spent();
+
+  Duration handling = agent.handling;
+  if (agent.handles_bytes) [[unlikely]]
+    handling = std::min(handling + take_time_for_bytes(agent, input, message), kLongestDuration);
+  return handling - std::exchange(waived_handling_, {}) + agent.crypto.take_spent() + out_.spent();
+}
+
+template <class Derived>
+[[gnu::noinline]] Duration Mechanics<Derived>::take_time_for_bytes(const Agent& agent, const Input& input,
+                                                                   const Carried* message) {
+  std::uint64_t bytes = 0;
+  if (message) {
+    bytes = sizes_.bytes_of(message->id, *message->body);
+    sizes_.remove_transfer(message->id);
+  } else if (const auto* request = std::get_if<Request>(&input)) {
+    bytes = request->payload_bytes;
+  }
+  return time_for_bytes(simulation_.scenario.groups[agent.group].handling_per_mb, bytes);
 }
 
 template <class Derived>
@@ -718,7 +742,7 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input, const Carried* m
     return step_of_process(agent, input, message);
   if (simulation_.meters.step_recorder) [[unlikely]]
     simulation_.meters.step_recorder->prefetch_next_step(agent.id);
-  const Duration work = run_protocol(agent, input);
+  const Duration work = run_protocol(agent, input, message);
   Processors::Turn turn{now_, now_ + work};
   if (!simulation_.agents.processors.own()) [[unlikely]] {
     turn = simulation_.agents.last_turns[index(agent.id)] = simulation_.agents.processors.take(agent.host, now_, work);
@@ -934,6 +958,7 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
   if (simulation_.meters.step_recorder) simulation_.meters.step_recorder->note_transfer(from, id.number);
   metrics_.bytes_sent += bytes;
   metrics_.count_kinds(*wanted.body, 1);
+  if (agent(wanted.to).handles_bytes) sizes_.add_transfer(id, wanted.bytes);
   derived().begin_errand(done, {.kind = Errand::Kind::transfer,
                                 .agent = from.id,
                                 .to = wanted.to,

@@ -91,12 +91,23 @@ bool Mechanics<Derived>::is_void(Agent& agent, const WaitingInput& input) {
   return !timer || timer->deadline != input.of.timer.deadline;
 }
 
+/// The time that run_protocol() will charge for a waiting input, without signatures.
+template <class Derived>
+Duration Mechanics<Derived>::handling_of(const Agent& agent, const WaitingInput& input) {
+  if (!agent.handles_bytes) return agent.handling;
+
+  const bool is_message = input.kind == WaitingInput::Kind::message;
+  const std::uint64_t bytes = is_message ? sizes_.bytes_of(input.of.id, *input.body) : input.payload;
+  const Duration per_mb = simulation_.scenario.groups[agent.group].handling_per_mb;
+  return std::min(agent.handling + time_for_bytes(per_mb, bytes), kLongestDuration);
+}
+
 /// Spends the time until `sync_end` on the first input. Returns false if its `handling` or the process ends earlier.
 template <class Derived>
 bool Mechanics<Derived>::handle_ahead(Agent& agent, Time sync_end) {
   if (agent.process && agent.process->state() != Process::State::up) return false;
 
-  const Duration left = agent.handling - agent.handled_ahead, part = sync_end - now_;
+  const Duration left = handling_of(agent, agent.inbox.front()) - agent.handled_ahead, part = sync_end - now_;
   const Duration takes = simulation_.agents.processors.scaled(agent.host, left);
   const Time limit = next_stop(agent);
   if (part >= takes || sync_end >= limit) return false;

@@ -175,6 +175,7 @@ struct GroupSection {
   std::uint32_t count = 0;
   std::vector<std::string> stack;  ///< outermost first: layers, then one protocol
   Duration handling{};             ///< time that an agent spends on each input
+  Duration handling_per_mb{};      ///< further time for each MB of an input
   std::vector<std::string> hosts;  ///< names of hosts, `*` for any text; empty for all
   std::optional<WorkloadSection> workload;
   ProtocolCatalog::Chosen protocol;

@@ -41,9 +41,14 @@ struct AgentsEstimate {
   Bandwidth download{0};            ///< the bandwidth of an access link towards the agent; 0 if it equals `bandwidth`
   std::uint32_t host_cores = 0;     ///< the largest number of cores of one of the agents' hosts; 0 means unknown
   std::uint32_t own_cores = 0;      ///< the largest number of cores per agent on one of the agents' hosts, rounded down
+  Duration handling_per_mb{};       ///< the further time for handling each MB of an input
 
   /// The time that an access link needs for this many bytes.
   Duration transmission(std::uint64_t bytes) const;
+  /// The time for handling one input of this size, without its signatures.
+  Duration handling_of(std::uint64_t bytes) const;
+  /// The rate at which an agent handles the bytes of large inputs. 0 means unlimited.
+  Bandwidth handling_rate() const;
 };
 
 /// The size and the cryptographic cost of one message.
@@ -117,7 +122,7 @@ struct PathEstimate {
   /// its share of the links. If no agents share a link, all times stay the same.
   PathEstimate all_at_once() const;
 
-  /// The rate at which one sender reaches one receiver. 0 means unlimited.
+  /// The rate at which a large message reaches one receiver and is then handled there. 0 means unlimited.
   Bandwidth pair_bandwidth() const;
   /// The time for which the busiest link is occupied while one sender sends this many bytes to the receivers.
   Duration sending(std::uint64_t bytes) const;
@@ -166,6 +171,9 @@ class NetworkEstimate {
 
 /// The lower of two bandwidths, for which 0 means unlimited.
 Bandwidth narrower(Bandwidth a, Bandwidth b);
+
+/// The time for this many bytes if 1 MB takes `per_mb`. It is rounded up, and saturates at kLongestDuration.
+Duration time_for_bytes(Duration per_mb, std::uint64_t bytes);
 
 /// `duration` times `count`, saturating at kLongestDuration.
 Duration repeated(Duration duration, std::uint64_t count);

@@ -116,7 +116,8 @@ class DeliveryRecovery final : public DeliveryChecker {
 
   /// The time in which a message must arrive once no older one is ahead of it.
   Duration transit_to(AgentId receiver) const {
-    return std::max(recovery_, kTransitLeast) + estimate_.of(roster().group_of(receiver).agents).handling;
+    const std::uint64_t largest = estimate_.of({AgentId{0}, roster().size()}).payload_bytes;
+    return std::max(recovery_, kTransitLeast) + estimate_.of(roster().group_of(receiver).agents).handling_of(largest);
   }
 
   bool has_met_fault(TimeWindow on_its_way) const {

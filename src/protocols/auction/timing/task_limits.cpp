@@ -37,7 +37,8 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
     capacity_ += std::uint64_t{capacity} * agents.count;
     if (bidder) group_capacities_.emplace_back(agents, capacity);
 
-    const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).pair_bandwidth();
+    const PathEstimate path = deployment.estimate.between(deployment.group.agents, agents);
+    const Bandwidth route = narrower(path.pair_bandwidth(), path.reversed().pair_bandwidth());
     if (link_.bandwidth == Bandwidth{0} || (route > Bandwidth{0} && route < link_.bandwidth)) link_.bandwidth = route;
 
     const Factor slack = option_in<Factor>(bidder, "slack").value_or(plain.slack);

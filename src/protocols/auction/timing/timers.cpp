@@ -84,7 +84,8 @@ Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, 
 
   const AgentsEstimate own = estimate.of(auctioneers);
   const std::uint64_t bidders = path.receivers.count, bytes = bidders * kTypicalCall.bytes;
-  const Duration cost = std::max({repeated(own.handling + own.verify, bidders + kOtherInputs), own.transmission(bytes),
+  const Duration processing = repeated(own.handling_of(bid_size(1).bytes) + own.verify, bidders + kOtherInputs);
+  const Duration cost = std::max({processing, own.transmission(bytes),
                                   AgentsEstimate{.bandwidth = path.shared.broadcast}.transmission(bytes)});
 
   Duration longest{};

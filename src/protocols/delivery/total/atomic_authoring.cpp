@@ -27,7 +27,8 @@ std::uint64_t AtomicBroadcast::full_bundle_bytes(const Options& options, const D
       local.broadcast({.bytes = kEntryBytes}, others) + local.fan_in({.bytes = kEntryReplyBytes}, others);
   const Duration sending = std::clamp(repeated(ordering, std::uint64_t{10} * members.count),
                                       options.election_timeout / 20, options.election_timeout / 3);
-  return std::max<std::uint64_t>(bytes_within(local.all_at_once().senders.bandwidth, sending) / others, 1);
+  const Bandwidth rate = narrower(local.all_at_once().senders.bandwidth, local.receivers.handling_rate());
+  return std::max<std::uint64_t>(bytes_within(rate, sending) / others, 1);
 }
 
 void AtomicBroadcast::write(OrderIntake::Submission message) {

@@ -21,7 +21,8 @@ Duration time_in_spare_capacity(const PathEstimate& path) {
 
   const AgentsEstimate members = path.all_at_once().senders;
   const std::uint64_t others = members.count - 1;
-  const Duration used = members.transmission(others * (members.payload_bytes + kMessageHeaderBytes));
+  const std::uint64_t bytes = others * (members.payload_bytes + kMessageHeaderBytes);
+  const Duration used = std::max(members.transmission(bytes), time_for_bytes(members.handling_per_mb, bytes));
   if (used >= members.every) return Duration::zero();
 
   const auto percent = static_cast<std::uint64_t>(std::min<double>(

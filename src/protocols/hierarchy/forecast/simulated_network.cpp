@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "core/estimate.hpp"
 #include "protocols/hierarchy/bulk.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
@@ -32,14 +33,14 @@ void SimulatedNetwork::run() {
 }
 
 void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle) {
-  carry(from, to, bytes, [this, to, handle = std::move(handle)]() mutable {
-    at(occupy(to, members_[to].input_time + members_[to].message_time), std::move(handle));
+  carry(from, to, bytes, [this, to, bytes, handle = std::move(handle)]() mutable {
+    at(occupy(to, members_[to].input_time + time_of_message(to, bytes)), std::move(handle));
   });
 }
 
 void SimulatedNetwork::send_bundled(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle) {
-  carry(from, to, bytes, [this, to, handle = std::move(handle)]() mutable {
-    at(occupy(to, members_[to].message_time) + members_[to].input_time, std::move(handle));
+  carry(from, to, bytes, [this, to, bytes, handle = std::move(handle)]() mutable {
+    at(occupy(to, time_of_message(to, bytes)) + members_[to].input_time, std::move(handle));
   });
 }
 
@@ -97,6 +98,10 @@ void SimulatedNetwork::watch(SharedLink& link) {
 void SimulatedNetwork::end_part(std::uint32_t transfer) {
   if (--transfers_.at(transfer).open_parts > 0) return;
   transfers_.extract(transfer).mapped().arrive();
+}
+
+Duration SimulatedNetwork::time_of_message(std::uint32_t member, std::uint64_t bytes) const {
+  return members_[member].message_time + time_for_bytes(handling_per_mb_, bytes);
 }
 
 Time SimulatedNetwork::occupy(std::uint32_t member, Duration time) {

@@ -21,7 +21,8 @@ class SimulatedNetwork {
   using Action = std::function<void()>;
 
   /// Borrows `network`. `assumed` is the bandwidth of a link that is not declared.
-  SimulatedNetwork(const MemberNetwork& network, Bandwidth assumed) : network_(network), assumed_(assumed) {}
+  SimulatedNetwork(const MemberNetwork& network, Bandwidth assumed, Duration handling_per_mb = {})
+      : network_(network), assumed_(assumed), handling_per_mb_(handling_per_mb) {}
 
   /// Adds the next member, which needs `input_time` for each input, and `message_time` for each message in it.
   void add_member(AgentId agent, const Machine& machine, Duration input_time, Duration message_time);
@@ -65,11 +66,14 @@ class SimulatedNetwork {
   void end_part(std::uint32_t transfer);
   /// Calls `arrive` when the message has passed the receiver's link.
   void carry(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action arrive);
+  /// The time that a member needs for a message with so many bytes of data, without that for its input.
+  Duration time_of_message(std::uint32_t member, std::uint64_t bytes) const;
   /// Occupies the member's processor for this time as soon as it is free, and returns the end.
   Time occupy(std::uint32_t member, Duration time);
 
   const MemberNetwork& network_;
   const Bandwidth assumed_;
+  const Duration handling_per_mb_;
   std::vector<Member> members_;
   std::vector<Host> hosts_;
   /// The index in `hosts_` of each machine that members share.

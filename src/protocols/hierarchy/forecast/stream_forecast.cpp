@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/estimate.hpp"
 #include "core/statistics/percentile.hpp"
 #include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
@@ -197,7 +198,8 @@ class DispatchSimulation {
 
   Duration trip(std::uint64_t bytes) const {
     const PredictionFacts& facts = state_.facts;
-    const Duration input = std::max(facts.message, facts.limits.handling);
+    const Duration input =
+        std::max(facts.message, facts.limits.handling) + time_for_bytes(facts.limits.handling_per_mb, bytes);
     return (facts.latency + input + transfer_time(bytes, facts.bandwidth)) * levels_;
   }
 

@@ -32,7 +32,7 @@ class TreeSimulation {
         subordinates_(reports_of(nodes_)),
         bundled_handling_(problem.facts.limits.bundles ? problem.facts.limits.handling : Duration()),
         handling_(nodes_, problem.facts, problem.queue.has_deadline),
-        network_(problem.network, problem.facts.bandwidth),
+        network_(problem.network, problem.facts.bandwidth, problem.facts.limits.handling_per_mb),
         states_(tasks_.size()) {
     add_members();
     add_routes();

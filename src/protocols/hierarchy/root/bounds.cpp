@@ -237,7 +237,8 @@ class UpperBound {
 
     const Bandwidth slowest = limits_.bandwidth.bits_per_second > 0 ? limits_.bandwidth : facts_.bandwidth;
     const double messages = 2 * static_cast<double>(tasks_.size()) * seconds(limits_.message + leading_);
-    return kHeadroom * levels_ * (messages + 8 * bytes / static_cast<double>(slowest.bits_per_second));
+    const double handling = bytes / 1e6 * seconds(limits_.handling_per_mb);
+    return kHeadroom * levels_ * (messages + handling + 8 * bytes / static_cast<double>(slowest.bits_per_second));
   }
 
   const std::vector<JobTask>& tasks_;

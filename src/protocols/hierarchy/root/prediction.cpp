@@ -329,7 +329,8 @@ class Forecast {
   /// Between the root and so many levels below it, without the root's own link.
   Duration trip(std::uint32_t depth, std::uint64_t bytes) const {
     const Duration hop = facts_.latency + std::max(facts_.message, handling_.per_input());
-    return hop * depth + transfer(bytes) * (depth > 0 ? depth - 1 : 0);
+    const Duration handling = repeated(time_for_bytes(facts_.limits.handling_per_mb, bytes), depth);
+    return hop * depth + handling + transfer(bytes) * (depth > 0 ? depth - 1 : 0);
   }
 
   PerformancePredicted summary() const {
@@ -458,6 +459,7 @@ Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::
     return speed;
   };
   double longest = (own.bytes + ahead.bytes) * 8 / static_cast<double>(facts.bandwidth.bits_per_second);
+  longest = std::max(longest, (own.bytes + ahead.bytes) / 1e6 * seconds(facts.limits.handling_per_mb));
   const Duration per_task = HandlingCosts(nodes, facts, false).per_task();
   longest = std::max(longest, seconds(per_task) * static_cast<double>(own.tasks + ahead.tasks));
   std::map<std::uint32_t, double> flops = own.flops;

@@ -192,6 +192,7 @@ struct Agent {
   bool always_queues = false;  ///< True if shared queues, priorities or a crash can affect its messages.
   bool sends_through_queues = false;  ///< True if that holds, or if messages wait for its link.
   bool receives_bodies = false;       ///< True while its link has bodies, or packets behind them.
+  bool handles_bytes = false;         ///< True if its group has a `handling_per_mb`.
   std::uint32_t outage = 0;       ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
@@ -217,7 +218,7 @@ struct Agent {
   std::uint64_t copies_accepted = 0;  ///< the copies whose waits are in `receiving`, whether or not they were delivered
   Use stepping;                       ///< of itself
   std::uint64_t computed = 0;         ///< operations that SimGrid has done for it
-  Duration handled_ahead{};           ///< the part of `handling` that it has spent on the first input of its inbox
+  Duration handled_ahead{};           ///< the part of the handling of its first waiting input that it has spent
   std::uint64_t wanted = 0;           ///< requests that it has taken from an unpaced workload
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;

@@ -416,6 +416,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::string>& hosts, c
       Agent& added = simulation.agents.add({.id = id,
                                             .host = placed[index(id)],
                                             .group = position,
+                                            .handles_bytes = section.handling_per_mb > Duration::zero(),
                                             .peers = group.agents,
                                             .handling = section.handling,
                                             .protocol = make_stack(plan, deployment),
@@ -423,7 +424,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::string>& hosts, c
                                             .random = Random(draws.child(scenario.roster.random_key(id))),
                                             .crypto = Crypto(*simulation.agents.keys, id, cost)});
       if (stack.execution) added.executor_layer = static_cast<std::uint8_t>(executor_layer_depth(*plan));
-      if (stack.execution || section.handling + cost.sign + cost.verify > Duration::zero())
+      if (stack.execution || added.handles_bytes || section.handling + cost.sign + cost.verify > Duration::zero())
         added.disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())

@@ -183,6 +183,7 @@ AgentsEstimate PlatformEstimate::of(AgentRange agents) const {
   costs.speed = own.speed;
   costs.host_cores = own.host_cores;
   costs.handling = own.handling;
+  costs.handling_per_mb = own.handling_per_mb;
   costs.sign = own.sign;
   costs.verify = own.verify;
 
@@ -362,6 +363,7 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
   if (deployment_.processors == ProcessorSharing::shared)
     slowdown = kReferenceSpeed / machine.speed * std::max(1.0, static_cast<double>(agents_on_[host]) / machine.cores);
   costs.handling = std::max(costs.handling, scaled_by(group.handling, slowdown));
+  costs.handling_per_mb = std::max(costs.handling_per_mb, scaled_by(group.handling_per_mb, slowdown));
   costs.sign = std::max(costs.sign, scaled_by(deployment_.crypto.sign, slowdown));
   costs.verify = std::max(costs.verify, scaled_by(deployment_.crypto.verify, slowdown));
   costs.speed = least_known(costs.speed, ComputeSpeed{static_cast<std::uint64_t>(machine.speed)});

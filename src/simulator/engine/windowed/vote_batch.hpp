@@ -8,7 +8,9 @@
 #include <cstdint>
 #include <span>
 
+#include "core/estimate.hpp"
 #include "core/verifying_absorber.hpp"
+#include "simulator/engine/agents/message_sizes.hpp"
 #include "simulator/engine/windowed/pending_arrivals.hpp"
 #include "simulator/engine/windowed/window_state.hpp"
 
@@ -45,14 +47,21 @@ class VoteBatch {
     std::size_t offered = 0;
     Time free = to.busy_until;
     std::uint32_t priced = 0;  // the tally whose steps take `cost`
+    std::uint64_t priced_bytes = 0;
     Duration cost{};
+    const bool handles_bytes = to.handles_bytes;
 
     for (; offered < most && next[offered].at < arrived_before; offered++) {
       const Time begins = std::max(next[offered].at, free);
       Notice& notice = notices[next[offered].broadcast];
       const std::uint32_t tally = std::atomic_ref(notice.tally).load(std::memory_order_relaxed);
       if (begins >= until || tally == 0) break;
-      if (tally != priced) cost = cost_of(to, priced = tally);
+      if (tally != priced || (handles_bytes && notice.bytes != priced_bytes)) {
+        priced = tally;
+        priced_bytes = notice.bytes;
+        cost = cost_of(to, tally);
+        if (handles_bytes) cost += time_for_vote_bytes(to, next[offered].broadcast);
+      }
       free = begins + cost;
       ballots_[offered] = {notice.from, tally};
       begins_[offered] = begins;
@@ -77,6 +86,13 @@ class VoteBatch {
     return agent.handling + verify_ * static_cast<const VerifyingAbsorber*>(agent.absorber)->verifications(tally);
   }
 
+  /// A Notice has the size on the wire, which includes the headers of the network or of TCP.
+  [[gnu::noinline]] Duration time_for_vote_bytes(const Agent& agent, std::uint32_t slot) {
+    const Broadcast& vote = state_.broadcasts[slot];
+    return time_for_bytes(state_.simulation.scenario.groups[agent.group].handling_per_mb,
+                          sizes_.bytes_of(vote.id, *vote.body));
+  }
+
   void charge(Agent& agent, std::span<const PendingArrival> taken) const {
     Use use = agent.stepping;
     for (std::size_t i = 0; i < taken.size(); i++) {
@@ -93,6 +109,7 @@ class VoteBatch {
   std::array<Ballot, kOfferedMost> ballots_{};
   std::array<Time, kOfferedMost> begins_{};
   std::array<Duration, kOfferedMost> costs_{};
+  MessageSizes sizes_;
 };
 
 }  // namespace conclave

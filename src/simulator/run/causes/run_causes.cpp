@@ -34,9 +34,10 @@ void add_causes(const std::vector<std::string>& texts, RunCause::Kind kind, RunC
 
 CauseOptions resource_options(const Bottleneck& resource, const Scenario& scenario, const FaultLog& faults) {
   bool has_costs = scenario.crypto.sign + scenario.crypto.verify > Duration::zero();
-  bool has_own_speeds = false, uses_cores = false;
+  bool has_own_speeds = false, uses_cores = false, handles_bytes = false;
   for (const GroupSection& group : scenario.groups) {
     has_costs |= group.handling > Duration::zero();
+    handles_bytes |= group.handling_per_mb > Duration::zero();
     has_own_speeds |= group.host_speed != nullptr;
     uses_cores |= option_in<bool>(&group.protocol.options, "all_cores") == true;
   }
@@ -47,8 +48,12 @@ CauseOptions resource_options(const Bottleneck& resource, const Scenario& scenar
   }
   if (resource.kind == ResourceUse::Kind::executor) return {"execution"};
   if (resource.kind != ResourceUse::Kind::handling) return {CauseOption(capacity_option(resource, scenario))};
-  if (!faults.any_slow()) return {"handling", "crypto"};
-  return has_costs ? CauseOptions{"behaviour: slow", "handling", "crypto"} : CauseOptions{"behaviour: slow"};
+
+  CauseOptions options;
+  if (faults.any_slow()) options.emplace_back("behaviour: slow");
+  if (handles_bytes) options.emplace_back("handling_per_mb");
+  if (has_costs || options.empty()) options.insert(options.end(), {"handling", "crypto"});
+  return options;
 }
 
 /// True for an access link that a fault has limited for at least half as long as the link was busy.

@@ -89,7 +89,8 @@ std::optional<std::string> flow_warning(const GivenScenario& given, Overrides ov
   overrides.set.insert(overrides.set.end(), {"network.model=message", "executor=automatic",
                                              "crypto.signatures=modelled", "crypto.sign=0s", "crypto.verify=0s"});
   for (const GroupSection& group : scenario.groups)
-    overrides.set.push_back(fmt::format("agents.{}.handling=0s", group.name));
+    for (const char* cost : {"handling", "handling_per_mb"})
+      overrides.set.push_back(fmt::format("agents.{}.{}=0s", group.name, cost));
   const Loaded loaded = given.load(overrides);
   if (!loaded.scenario) return std::nullopt;
 

@@ -243,6 +243,9 @@ const ParamTable& GroupSection::params() {
           .add("members", &GroupSection::members, "replicas that vote at the start; by default the whole group")
           .add("changes", &GroupSection::changes, "planned changes of the members or their stake, in order of time")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
+          .add("handling_per_mb", &GroupSection::handling_per_mb,
+               "further processing time for each MB of a message or transfer that arrives, without the network's "
+               "headers, and of a workload request's payload; it counts as `handling`, and sending is free")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed; the entries take turns, and a pattern with `*` or the name of a "
                "region stands for its next host; all hosts if empty")

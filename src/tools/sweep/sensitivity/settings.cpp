@@ -118,7 +118,8 @@ class SettingLister {
       settings_.push_back({prefix + "stack", flow_text(names)});
     }
 
-    visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
+    visit_keys(prefix, {"count", "handling", "handling_per_mb", "disk", "access_link"}, GroupSection::params(), group,
+               scope);
     if (std::ranges::count(stack, kExecutionKey, &Value::text) == 0)
       visit_keys(prefix, {kExecutionKey}, GroupSection::params(), group, scope);
     if (group.derived->find("host_speed")) visit_keys(prefix, {"host_speed"}, GroupSection::params(), group, scope);

@@ -32,6 +32,8 @@ struct PredictionLimits {
   Duration lead_cost{};
   /// True if managers bundle their messages.
   bool bundles = false;
+  /// The further time for each MB of a member's input.
+  Duration handling_per_mb{};
 };
 
 struct PredictionFacts {
