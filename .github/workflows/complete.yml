@@ -7,6 +7,7 @@ permissions: { contents: read }
 jobs:
   list:
     runs-on: ubuntu-latest
+    timeout-minutes: 10
     outputs: { parts: "${{ steps.list.outputs.parts }}" }
     steps:
       - uses: actions/checkout@v7

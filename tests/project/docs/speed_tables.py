@@ -65,18 +65,29 @@ PROCESSES = "SimPy's processes"
 THOUSANDS = ("hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex", "raft")
 
 
+SIMPY_MODELS = (("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
+                ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),
+                ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo", "conclave", "reliable_fifo"))
+
+
 def readme(rows: Rows) -> str:
-    table = Table(rows, "case | CPU time, with all checks | "
-                        "speed-up of the full protocol with checks, against a simplified one in SimPy | "
-                        "speed-up if both simulate the simplified protocol", "---|--:|--:|--:")
-    for label, row, case, model in (
-            ("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
-            ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),
-            ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo", "conclave", "reliable_fifo")):
-        table.add(label, table.time(row, case), table.ratio(row, "SimPy", case), table.ratio(f"same_work/{model}", "SimPy"))
-    table.add("20 requests to [1,000 HotStuff replicas](docs/examples/thousands/hotstuff.yaml) in 21 regions, with 1% loss, "
-              "10% Byzantine replicas and a crashed leader",
-              f"{table.time('thousands/hotstuff.')}, {table.memory('thousands/hotstuff.')}", "", "")
+    table = Table(rows, "case | CPU time | against SimPy", "---|--:|--:")
+    for label, name in (("1,000 HotStuff replicas order 600 requests of 512 B", "hotstuff"),
+                        ("1,000 bidders compete for 120 tasks with inputs of 200 kB", "contract_net"),
+                        ("a hierarchy of 1,000 executes 6,000 tasks that exchange 1 kB", "hierarchy_member"),
+                        ("1,000 peers deliver 3,000 reliable FIFO messages of 256 kB", "fifo_256kB")):
+        table.add(label, table.time(f"lasting/{name}:"), "")
+    for label, row, case, _ in SIMPY_MODELS:
+        table.add(label, table.time(row, case), table.ratio(row, "SimPy", case))
+
+    lead = table.ratio("large/flows:", "SimGrid's flows")
+    return f"{table.text()}\n\nFor large messages, Conclave's links are {lead} as fast as SimGrid's flows."
+
+
+def simpy(rows: Rows) -> str:
+    table = Table(rows, "case | speed of the full protocol with checks | speed of SimPy's own model in Conclave", "---|--:|--:")
+    for label, row, case, model in SIMPY_MODELS:
+        table.add(label, table.ratio(row, "SimPy", case), table.ratio(f"same_work/{model}", "SimPy"))
     return table.text()
 
 
@@ -250,12 +261,14 @@ def baselines(rows: Rows) -> str:
 
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
-    block.__name__: block for block in (readme, peers, thousands, large, search, steady, tcp, tcp_voting, sweep, short_runs,
-                                        coroutines, decisions, layers, baselines, attacked, lasting, primaries, large_messages)}
+    block.__name__: block for block in (readme, peers, simpy, thousands, large, search, steady, tcp, tcp_voting, sweep,
+                                        short_runs, coroutines, decisions, layers, baselines, attacked, lasting, primaries,
+                                        large_messages)}
 
 # The command that measures each block of docs/performance.md.
 COMMANDS = {
     "peers": "make peer",
+    "simpy": 'make bench ROWS="peers/ same_work/"',
     "thousands": "make bench ROWS=thousands/",
     "large": 'make bench ROWS="realistic/costs_ realistic/mysticeti_100 gossip/ models/"',
     "large_messages": "make bench ROWS=large/",

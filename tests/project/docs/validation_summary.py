@@ -71,7 +71,7 @@ def bugs_missed() -> str:
     table = rows("bug-tables", "longest time")
     missed = sum(row["schedules"].startswith("none") for row in table)
     sections = (section for section in text("bug-tables").split("\n## ") if "| longest time |" in section)
-    versions = dict.fromkeys(re.findall(r"^Version: (\S+)\.", "\n".join(sections), re.MULTILINE))
+    versions = dict.fromkeys(re.findall(r"^Version: (\d+\.\d+\.\d+)", "\n".join(sections), re.MULTILINE))
     return f"{missed} of {len(table)} missed, in version {' and '.join(versions)}"
 
 

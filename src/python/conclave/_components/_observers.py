@@ -201,6 +201,11 @@ def _names_in(code: types.CodeType) -> set[str]:
 
 
 class Outcome(Observer):
+    """Computes results of your own from the events of a run.
+
+    A method with `@conclave.on(Event)` gets the agent and each such event. Conclave calls results() when the run has ended.
+    """
+
     def results(self) -> Mapping[str, Any]:
         """Values that JSON can hold. Sweeps and `expect` find them as `outcome.NAME.KEY`."""
         raise NotImplementedError
