@@ -216,6 +216,11 @@ class FatPipes(LinkRules):
         self.assertNotIn("fair", note["text"])
         self.assertFalse(self.advisories(self.over_tcp("900kB"), "long_queue"))
 
+    def test_the_priorities_of_a_pair_share_one_rate(self):
+        self.write_zone(2, link("first", "1Gbps"), link("pipe", more='sharing_policy="FATPIPE"'), route(0, 1, "first", "pipe"))
+        rules = "[{ when: { fields: { number: 2 } }, priority: 1 }]"
+        self.assert_longest(2, self.simulate(sender(burst=2), RECEIVER, platform=FILE, messages=rules))
+
     def test_cm02_weighs_flows_there_too(self):
         self.write_zone(3, link("pipe", more='sharing_policy="FATPIPE"'), link("long", "1Gbps", "9ms"),
                         route(0, 1, "pipe"), route(0, 2, "pipe", "long"))

@@ -196,11 +196,13 @@ Duration SharedLinks::crossing_of_fat_pipe(const LinkParcel& parcel, std::uint64
       topology.changing_links.crossing_of_fat_pipes(topology.routes, from, to, bytes, start + parcel.latency_before));
 }
 
-/// Fat pipes give each channel of a pair its own queue, so nothing shares, and the parcel's turn is known at once.
+/// Fat pipes give the messages of a pair one queue, whatever their priorities, and each transfer another. Nothing
+/// shares, so the parcel's turn is known at once.
 void SharedLinks::pass_fat_pipe(std::uint32_t slot) {
   LinkParcel& parcel = parcels_[slot];
   const Topology& topology = simulation_.topology;
-  const auto pipe = fat_pipes_.try_emplace({parcel.id.from, parcel.to, channel_of(parcel)}).first;
+  const std::uint64_t channel = parcel.is_transfer() ? channel_of(parcel) : 0;
+  const auto pipe = fat_pipes_.try_emplace({parcel.id.from, parcel.to, channel}).first;
 
   if (parcel.is_estimate()) {
     estimate_at_fat_pipe(parcel, pipe->second);
