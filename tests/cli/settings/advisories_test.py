@@ -47,7 +47,7 @@ class Source(unittest.TestCase):
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
                  if match[3] != "report" or not module_path(file).startswith(("scenario/", "import/", "sweep/"))]
-        self.assertEqual([], found, "give each a kind, and list it in src/tools/cli/explain/advisory_kinds.cpp")
+        self.assertEqual([], found, "give each a kind, and list it in src/simulator/scenario/expectations/advisory_kinds.cpp")
 
 
 class Verdicts(Advised):

@@ -36,7 +36,7 @@ class ShippedKinds(CliTest):
             wrong |= {(kind, level) for kind in re.findall(rf'\b{call}\(\s*{{?"(\w+)",', source)
                       if kind not in levels or level not in levels[kind]}
         wrong.discard(("unchecked_violation", "note"))  # an outcome gives only notes, and the run makes this one a warning
-        self.assertEqual(set(), wrong, "list each in src/tools/cli/explain/advisory_kinds.cpp")
+        self.assertEqual(set(), wrong, "list each in src/simulator/scenario/expectations/advisory_kinds.cpp")
 
     @in_both_sizes
     def test_explain_knows_every_name_that_a_run_prints(self):

@@ -1,4 +1,4 @@
-#include "tools/cli/explain/advisory_kinds.hpp"
+#include "simulator/scenario/expectations/advisory_kinds.hpp"
 
 #include <fmt/format.h>
 

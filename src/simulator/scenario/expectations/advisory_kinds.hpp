@@ -1,6 +1,8 @@
 // Every kind of warning and note that Conclave gives. `conclave explain` describes them, and
 // docs/reference/advisories.md is generated from them. tests/cli/settings/shipped_kinds_test.py compares them with the
 // source and with runs.
+//
+// If you remove a kind of warning, add it to kFormerWarnings in schema/removed_keys.cpp, because stored runs name it.
 #pragma once
 
 #include <cstdint>
