@@ -284,8 +284,6 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"unstated_warnings", AdvisoryLevels::note, "The line of `expect` that accepts the run.", "`warnings`"},
     {"unsuitable_option", AdvisoryLevels::warning, "An option does not suit the deployment or the other options.",
      "`option`"},
-    {"untested_check", AdvisoryLevels::warning,
-     "A check is untested: it passes [without evidence](checks.md#untested-checks)."},
     {"unused_columns", AdvisoryLevels::warning, "A column of `costs` or `qualities` belongs to no task.", "`group`"},
     {"unused_rule", AdvisoryLevels::warning, "A [rule](delivery-rules.md#message-rules) selected no message.",
      "`option`"},
