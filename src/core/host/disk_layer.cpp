@@ -13,6 +13,7 @@
 #include "core/host/disk_section.hpp"
 #include "core/host/disk_timers.hpp"
 #include "core/host/process.hpp"
+#include "core/hosting/applied_position.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/hosting/disk_request.hpp"
 #include "core/hosting/file_host.hpp"
@@ -66,7 +67,7 @@ class AwaitedInputs {
   bool has_ended_one_ = false;
 };
 
-class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
+class DiskLayer final : public Layer, public FileHost, public AppliedPositionStore, private ProcessDisk {
  public:
   DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, std::shared_ptr<Process> owner,
             const Deployment& deployment)
@@ -159,6 +160,8 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   std::span<const RecordPtr> recovered() const override { return recovered_; }
   std::uint64_t restarts() const override { return restarts_; }
   std::size_t records() const override { return log_.size(); }
+  AppliedPosition applied_position() const override { return applied_; }
+  void record_applied(AppliedPosition position) const override { applied_ = std::max(applied_, position); }
   bool counts_writes() const override { return owner_ && owner_->counts_writes(); }
   Change count_change() const override {
     file_changes_++;
@@ -381,6 +384,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   void start_empty(const View& view, Outbox& out) {
     process_ = {};
     restarts_ = 0;
+    applied_ = {};
     replace_inner(another_inner());
     run(view, Start{}, out);
   }
@@ -412,6 +416,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   const Stream draws_;
   DiskLog log_;
   mutable std::unique_ptr<UnsyncedFiles> files_;  ///< null unless the protocol has attached its own files
+  mutable AppliedPosition applied_;
   Volatile process_;
   AwaitedInputs pending_;
   std::vector<DiskCommand::Slowdown> slowdowns_;

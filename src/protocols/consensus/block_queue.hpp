@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/hosting/applied_position.hpp"
 #include "core/outbox.hpp"
 #include "core/time.hpp"
 
@@ -21,7 +22,7 @@ namespace conclave {
 class BlockQueue {
  public:
   struct Block {
-    std::uint64_t slot = 0;
+    AppliedPosition through{};  ///< The position of its last request.
     Duration cost{};
     Time decided{};
     Time end{};
@@ -40,10 +41,11 @@ class BlockQueue {
   const Block& first() const { return blocks_.front(); }
   const Block& last() const { return blocks_.back(); }
 
-  void add(std::uint64_t slot, Duration cost) { blocks_.push_back({.slot = slot, .cost = cost}); }
-  /// Adds to the cost of the last block, which must be new.
-  void enlarge_last(Duration cost) {
+  void add(AppliedPosition through, Duration cost) { blocks_.push_back({.through = through, .cost = cost}); }
+  /// Adds a request to the last block, which must be new.
+  void enlarge_last(AppliedPosition through, Duration cost) {
     CONCLAVE_ASSERT(scheduled_ < blocks_.size());
+    blocks_.back().through = through;
     blocks_.back().cost = std::min(blocks_.back().cost + cost, kLongestDuration);
   }
   /// Both require a block, and make the effect wait for all present ones.

@@ -2,7 +2,10 @@
 //
 // A protocol executes a decided request and answers it in one step. This layer makes a block of the Executed events of
 // each slot, and holds each reply back until all earlier blocks have taken their time. The events keep their place, so
-// checkers see no difference.
+// the safety checkers see no difference. A slot counts as executed only with its BlockExecuted.
+//
+// After a restart from disk, the protocol executes its log again. The requests up to the store's applied position cost
+// nothing then, and those of one step make a single block.
 //
 // A step that leaves more than `lag` blocks unfinished lasts until only `lag` are. Results leave only when the layer's
 // timer fires, which overtakes the inbox. So a crash during that wait finds the blocks still unfinished.
@@ -13,7 +16,9 @@
 #include <memory>
 #include <optional>
 
+#include "core/disk.hpp"
 #include "core/groups/executor_layer.hpp"
+#include "core/hosting/applied_position.hpp"
 #include "core/hosting/disk_request.hpp"
 #include "core/hosting/executor_events.hpp"
 #include "core/meaning.hpp"
@@ -46,6 +51,11 @@ bool completes_own_work(const Record& event) {
   return event.as<RequestCompleted>() || (unit && !unit->failed);
 }
 
+/// Returns null if the replica has no disk.
+const AppliedPositionStore* store_in(const View& view) {
+  return dynamic_cast<const AppliedPositionStore*>(view.disk);
+}
+
 class ExecutionLayer final : public Layer {
  public:
   explicit ExecutionLayer(const ExecutionSection& section) : section_(section) {}
@@ -54,6 +64,9 @@ class ExecutionLayer final : public Layer {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     // An outer layer can pass on several inputs in one step, whose end is not known before the last.
     if (queued_ && (queued_->decided || view.now > queued_at_)) schedule_queued();
+
+    if (const AppliedPositionStore* store = std::holds_alternative<Start>(input) ? store_in(view) : nullptr)
+      recovered_ = store->applied_position();
 
     const bool restarts = std::holds_alternative<Restarted>(input);
     if (restarts) blocks_.begin_again();
@@ -90,19 +103,21 @@ class ExecutionLayer final : public Layer {
  private:
   /// A slot whose requests come in several steps makes several blocks, and only the first costs `per_block`.
   void add_request(std::uint64_t slot) {
-    const bool is_same_slot = last_slot_ == slot;
-    last_slot_ = slot;
+    const bool is_same_slot = last_.requests > 0 && last_.slot == slot;
+    last_ = {.slot = slot, .requests = is_same_slot ? last_.requests + 1 : 1};
+    const bool is_replayed = last_ <= recovered_;
+    const Duration cost = is_replayed ? Duration::zero() : section_.cost(is_same_slot ? 0 : 1, 1);
 
-    if (is_same_slot && has_new_block_) {
-      blocks_.enlarge_last(section_.per_request);
-    } else if (const Duration cost = section_.cost(is_same_slot ? 0 : 1, 1); cost > Duration::zero()) {
-      blocks_.add(slot, cost);
+    if (has_new_block_ && (is_same_slot || is_replayed)) {
+      blocks_.enlarge_last(last_, cost);
+    } else if (is_replayed || cost > Duration::zero()) {
+      blocks_.add(last_, cost);
       has_new_block_ = true;
     }
   }
 
   void queue_new_blocks(const View& view, bool has_timer, Outbox& out) {
-    BlocksQueued queued{.sequence = blocks_.last().slot, .unfinished = blocks_.size()};
+    BlocksQueued queued{.sequence = blocks_.last().through.slot, .unfinished = blocks_.size()};
     const BlockQueue::Wait for_all = blocks_.wait_for_lag(0).value_or(BlockQueue::Wait());
     queued.free_at = for_all.ready_at;
     queued.cost = for_all.then;
@@ -131,9 +146,11 @@ class ExecutionLayer final : public Layer {
 
   void release_first(const View& view, Outbox& out) {
     const BlockQueue::Block block = blocks_.take_first();
+    if (const AppliedPositionStore* store = store_in(view)) store->record_applied(block.through);
+
     const auto is_message = [](const Effect& effect) { return std::holds_alternative<Send>(effect); };
     const auto messages = static_cast<std::uint64_t>(std::ranges::count_if(block.replies, is_message));
-    out.emit(BlockExecuted{.sequence = block.slot,
+    out.emit(BlockExecuted{.sequence = block.through.slot,
                            .waited = block.end - block.cost - block.decided,
                            .took = block.cost,
                            .ended = std::min(block.end, view.now),
@@ -146,7 +163,8 @@ class ExecutionLayer final : public Layer {
 
   const ExecutionSection section_;
   BlockQueue blocks_;
-  std::optional<std::uint64_t> last_slot_;
+  AppliedPosition last_;                        ///< The position of the protocol's latest request.
+  AppliedPosition recovered_;                   ///< The store's position when this incarnation started.
   bool has_new_block_ = false;                  ///< The present input has added the last block.
   std::shared_ptr<const BlocksQueued> queued_;  ///< It is null unless there are blocks to schedule.
   Time queued_at_{};

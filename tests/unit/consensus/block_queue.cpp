@@ -18,7 +18,7 @@ Time queue_time(int milliseconds) {
 TEST_CASE("a block begins at its decision, or when the previous one ends") {
   BlockQueue blocks;
   for (const int decided : {10, 50, 400}) {
-    blocks.add(blocks.size() + 1, kBlockCost);
+    blocks.add({blocks.size() + 1, 1}, kBlockCost);
     blocks.schedule(queue_time(decided));
   }
 
@@ -30,11 +30,11 @@ TEST_CASE("a block begins at its decision, or when the previous one ends") {
 
 TEST_CASE("a step waits until only `lag` blocks are unfinished") {
   BlockQueue blocks;
-  blocks.add(1, kBlockCost);
+  blocks.add({1, 1}, kBlockCost);
   blocks.schedule(queue_time(10));
-  blocks.add(2, kBlockCost);
-  blocks.add(3, kBlockCost);
-  blocks.enlarge_last(kBlockCost);
+  blocks.add({2, 1}, kBlockCost);
+  blocks.add({3, 1}, kBlockCost);
+  blocks.enlarge_last({3, 2}, kBlockCost);
   const auto wait = [&](std::size_t lag) { return blocks.wait_for_lag(lag).value_or(BlockQueue::Wait()); };
 
   CHECK(!blocks.wait_for_lag(3));
@@ -45,7 +45,7 @@ TEST_CASE("a step waits until only `lag` blocks are unfinished") {
 
 TEST_CASE("after a crash, blocks begin again and keep only their completions") {
   BlockQueue blocks;
-  blocks.add(1, kBlockCost);
+  blocks.add({1, 1}, kBlockCost);
   blocks.hold_reply(CancelTimer{});
   blocks.hold_completion(CancelTimer{});
   blocks.schedule(queue_time(10));

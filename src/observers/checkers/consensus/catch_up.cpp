@@ -21,6 +21,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
+#include "core/hosting/executor_events.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
@@ -38,12 +39,14 @@ namespace {
 /// slots with requests count. A pipelined protocol ends with empty blocks, which not every replica learns of.
 class RequiredSlots {
  public:
-  void add(std::uint64_t sequence, const Event& event, bool has_requests) {
-    if (has_requests && !std::exchange(has_executions_, true)) {
-      slots_.clear();
-      events_.clear();
-    }
+  void note_request() {
+    if (std::exchange(has_executions_, true)) return;
+    slots_.clear();
+    events_.clear();
+  }
 
+  /// A slot with requests requires note_request().
+  void add(std::uint64_t sequence, const Event& event, bool has_requests) {
     if (has_requests != has_executions_ || sequence <= highest()) return;
     slots_.push_back({.sequence = sequence, .at = event.time});
     events_.emplace_back(event);
@@ -89,12 +92,12 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
         cuts_(connectivity_of(facts)),
         timeline_(facts),
         changes_(facts),
-        lagging_(facts.roster, timeline_, *changes_),
+        lagging_(facts.roster, timeline_, *changes_, &facts.estimate),
         demand_(hold_open(facts, *this)) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<Decided, Checkpointed, Executed>(kind) || FaultTimeline::reads_record(kind) ||
+    return is_kind_among<Decided, Checkpointed, Executed, BlockExecuted>(kind) || FaultTimeline::reads_record(kind) ||
            changes_.reads_record(kind);
   }
 
@@ -114,7 +117,12 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
       slots_of(event.agent).add(snapshot->sequence, event, false);
     } else if (const auto* executed = event.record->as<Executed>()) {
       lagging_.on_executed(event, executed->sequence);
-      slots_of(event.agent).add(executed->sequence, event, true);
+      RequiredSlots& slots = slots_of(event.agent);
+      slots.note_request();
+      if (!lagging_.has_executor(event.agent)) slots.add(executed->sequence, event, true);
+    } else if (const auto* block = event.record->as<BlockExecuted>()) {
+      lagging_.on_block_executed(event, block->sequence);
+      slots_of(event.agent).add(block->sequence, event, true);
     }
   }
 
@@ -289,7 +297,8 @@ const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
      .summary = "every live replica reaches the last slot that an honest replica has decided",
      .about =
          "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
-         "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
+         "`executed` or `checkpointed`, or with `decided` if it executes no requests. With an executor, it must also "
+         "have finished the slot's block. Once the group has executed "
          "a request, a replica may lack slots without requests at the end of the log. It is excused if it goes down "
          "for good before it is overdue, or is not a member at the end. A replica that has lost its state must reach "
          "the slots again. One that is behind and not yet overdue is undecided, and leaves the check untested if that "

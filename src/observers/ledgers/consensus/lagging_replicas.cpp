@@ -6,6 +6,9 @@
 
 #include "core/component.hpp"
 #include "core/faults/agent_excuses.hpp"
+#include "core/groups/agent_options.hpp"
+#include "core/groups/execution.hpp"
+#include "core/hosting/executor_events.hpp"
 #include "observers/ledgers/deadline_clock.hpp"
 #include "words/consensus/events.hpp"
 
@@ -32,10 +35,40 @@ Time first_loss_of_state(const FaultTimeline& faults, AgentId replica, Time afte
   return first;
 }
 
+bool has_lost_memory(const FaultTimeline& faults, AgentId replica, Time after) {
+  return std::ranges::any_of(faults.downtimes(replica, {after, kNever}), [after](const Downtime& downtime) {
+    return downtime.work_kept != Downtime::WorkKept::all && downtime.window.until > after;
+  });
+}
+
 }  // namespace
 
+LaggingReplicas::LaggingReplicas(const Roster& roster, const FaultTimeline& faults, const MemberChanges& changes,
+                                 const NetworkEstimate* estimate)
+    : roster_(roster), faults_(faults), changes_(changes), progress_(roster) {
+  if (!estimate) return;
+
+  for (const Group& group : roster.groups()) {
+    const AgentOptions options(*estimate, group);
+    if (options.all(kExecutionOptions).empty()) continue;
+
+    first_finished_.try_emplace(group.agents.first);
+    with_executor_.resize(roster.size());
+    for (const AgentId id : group.agents) {
+      const std::optional<ExecutionSection> section = execution_in(options.of(id, kExecutionOptions), group);
+      with_executor_[index(id)] = section && section->cost(1, 1) > Duration::zero();
+    }
+  }
+}
+
 LaggingReplicas::Progress LaggingReplicas::remembered(AgentId replica) const {
-  const Progress& progress = progress_[replica];
+  Progress progress = progress_[replica];
+  // A restart from disk empties the executor's queue, and restores the replica's snapshot.
+  if (progress.queued > progress.applied && has_lost_memory(faults_, replica, progress.at)) {
+    progress.applied = std::max(progress.applied, progress.checkpoint);
+    progress.queued = 0;
+  }
+
   const Time lost_at = first_loss_of_state(faults_, replica, progress.at);
   if (lost_at == kNever) return progress;
 
@@ -46,6 +79,7 @@ LaggingReplicas::Progress LaggingReplicas::remembered(AgentId replica) const {
 void LaggingReplicas::observe(const Event& event) {
   if (const auto* decided = event.record->as<Decided>()) on_decided(event, decided->sequence);
   if (const auto* executed = event.record->as<Executed>()) on_executed(event, executed->sequence);
+  if (const auto* block = event.record->as<BlockExecuted>()) on_block_executed(event, block->sequence);
   if (const auto* snapshot = event.record->as<Checkpointed>()) on_checkpointed(event, snapshot->sequence);
 }
 
@@ -60,12 +94,50 @@ void LaggingReplicas::note_decision(const Event& event, std::uint64_t sequence) 
 void LaggingReplicas::on_executed(const Event& event, std::uint64_t sequence) {
   const Progress before = remembered(event.agent);
   if (!before.executes) first_executed_.try_emplace(roster_.group_of(event.agent).agents.first, sequence);
-  progress_[event.agent] = {.applied = sequence, .at = event.time, .executes = true, .loss = before.loss};
+
+  const bool is_queued = has_executor(event.agent);
+  progress_[event.agent] = {.applied = is_queued ? before.applied : sequence,
+                            .queued = sequence,
+                            .checkpoint = before.checkpoint,
+                            .at = event.time,
+                            .executes = true,
+                            .loss = before.loss};
+  if (!is_queued && !first_finished_.empty()) note_finished(event, sequence);
+}
+
+void LaggingReplicas::on_block_executed(const Event& event, std::uint64_t sequence) {
+  Progress progress = remembered(event.agent);
+  progress.applied = sequence < progress.queued ? sequence : std::max(sequence, progress.checkpoint);
+  progress.at = event.time;
+  progress_[event.agent] = progress;
+  note_finished(event, sequence);
+}
+
+void LaggingReplicas::note_finished(const Event& event, std::uint64_t sequence) {
+  const auto group = first_finished_.find(roster_.group_of(event.agent).agents.first);
+  if (group == first_finished_.end()) return;
+
+  std::vector<ExecutedSlot>& slots = group->second;
+  if (slots.empty() || slots.back().sequence < sequence) slots.push_back({.sequence = sequence, .at = event.time});
+}
+
+std::vector<LaggingReplicas::ExecutedSlot> LaggingReplicas::finished(const Group& group,
+                                                                     std::vector<ExecutedSlot> slots) const {
+  const auto known = first_finished_.find(group.agents.first);
+  if (known == first_finished_.end()) return slots;
+
+  for (ExecutedSlot& slot : slots) {
+    const auto first = std::ranges::lower_bound(known->second, slot.sequence, {}, &ExecutedSlot::sequence);
+    slot.at = first == known->second.end() ? kNever : first->at;
+  }
+  std::erase_if(slots, [](const ExecutedSlot& slot) { return slot.at == kNever; });
+  return slots;
 }
 
 void LaggingReplicas::on_checkpointed(const Event& event, std::uint64_t sequence) {
   Progress progress = remembered(event.agent);
-  progress.applied = std::max(progress.applied, sequence);
+  progress.checkpoint = std::max(progress.checkpoint, sequence);
+  if (progress.queued <= progress.applied) progress.applied = std::max(progress.applied, sequence);
   progress.at = event.time;
   progress_[event.agent] = progress;
 }

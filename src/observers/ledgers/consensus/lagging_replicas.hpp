@@ -3,7 +3,8 @@
 // the replicas.
 //
 // A live member is behind from the time of the first slot that it lacks. A replica that executes requests must have
-// executed a slot, because it can decide one while it lacks an earlier one.
+// executed a slot, because it can decide one while it lacks an earlier one. If it has an executor, that must have
+// finished the slot's block, and a checkpoint counts only when the earlier blocks are finished.
 //
 // The lag begins at the earliest with the replica's membership. A loss of state starts a lag, but never resets one. A
 // downtime or silence restarts the bound unless that has passed. If the run was stopped, the note ignores a lag of less
@@ -17,6 +18,7 @@
 #include <span>
 #include <vector>
 
+#include "core/estimate.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
 #include "observe/fault_timeline.hpp"
@@ -49,9 +51,14 @@ class LaggingReplicas {
     std::uint64_t missing_requests = 0;
   };
 
-  /// Borrows its arguments.
-  LaggingReplicas(const Roster& roster, const FaultTimeline& faults, const MemberChanges& changes)
-      : roster_(roster), faults_(faults), changes_(changes), progress_(roster) {}
+  /// Borrows its arguments. Without an estimate, no replica has an executor.
+  LaggingReplicas(const Roster& roster, const FaultTimeline& faults, const MemberChanges& changes,
+                  const NetworkEstimate* estimate = nullptr);
+
+  /// True if the replica's blocks take time, so that BlockExecuted ends an execution, and Executed only begins it.
+  bool has_executor(AgentId replica) const {
+    return index(replica) < with_executor_.size() && with_executor_[index(replica)];
+  }
 
   /// Passes an emitted event to the function for its record, if there is one.
   void observe(const Event& event);
@@ -59,6 +66,7 @@ class LaggingReplicas {
     if (!progress_[event.agent].executes) note_decision(event, sequence);
   }
   void on_executed(const Event& event, std::uint64_t sequence);
+  void on_block_executed(const Event& event, std::uint64_t sequence);
   /// A checkpoint is behind the replica's own executions, unless it is a snapshot from another replica.
   void on_checkpointed(const Event& event, std::uint64_t sequence);
 
@@ -72,6 +80,8 @@ class LaggingReplicas {
   std::vector<Member> members(const Group& group, std::span<const ExecutedSlot> slots, Time end) const;
   /// The highest slot that all these members have reached.
   std::uint64_t reached_by_all(const Group& group, Time end) const;
+  /// Returns those of these ascending slots that some replica has finished, each with the time of the first to do so.
+  std::vector<ExecutedSlot> finished(const Group& group, std::vector<ExecutedSlot> slots) const;
   /// `slots` are the group's slots above reached_by_all(), in ascending order. Returns nothing if the members have
   /// lacked them only for a moment, as when a run is stopped under load. That excuse does not hold if the run has
   /// `settled`, which means that it has completed its requests and ended by itself.
@@ -87,7 +97,9 @@ class LaggingReplicas {
     Time at{};
   };
   struct Progress {
-    std::uint64_t applied = 0;  ///< The last slot that it has executed, or restored from a snapshot.
+    std::uint64_t applied = 0;     ///< The last slot that it has executed, or restored from a snapshot.
+    std::uint64_t queued = 0;      ///< The last slot that it has given to its executor.
+    std::uint64_t checkpoint = 0;  ///< Its highest checkpoint, which may still wait for the executor.
     std::uint64_t lowest_decided = std::numeric_limits<std::uint64_t>::max();
     std::uint64_t highest_decided = 0;
     Time at{};  ///< When this entry last changed.
@@ -98,6 +110,7 @@ class LaggingReplicas {
   /// The periods of the faults that have excused the replica for its omissions, and have ended before `now`.
   std::vector<TimeWindow> ended_excuses(AgentId replica, Time now) const;
   void note_decision(const Event& event, std::uint64_t sequence);
+  void note_finished(const Event& event, std::uint64_t sequence);
   /// The replica's entry, without what a later restart has lost.
   Progress remembered(AgentId replica) const;
   std::uint64_t reached(AgentId replica, const Progress& progress) const;
@@ -110,6 +123,9 @@ class LaggingReplicas {
   AgentTable<Progress> progress_;
   /// The slot of each group's first execution, by the group's first agent.
   std::map<AgentId, std::uint64_t> first_executed_;
+  std::vector<bool> with_executor_;  ///< The index is the agent's number. It is empty if there is no executor.
+  /// For each group with executors, by its first agent: the ascending slots that a replica was the first to finish.
+  std::map<AgentId, std::vector<ExecutedSlot>> first_finished_;
 };
 
 }  // namespace conclave

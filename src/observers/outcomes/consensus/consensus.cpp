@@ -32,6 +32,7 @@
 #include "core/containers/packed_table.hpp"
 #include "core/faults/agent_excuses.hpp"
 #include "core/hosting/disk_events.hpp"
+#include "core/hosting/executor_events.hpp"
 #include "core/quorum.hpp"
 #include "core/results/result_detail.hpp"
 #include "core/results/run_cause.hpp"
@@ -82,7 +83,7 @@ class ConsensusOutcome final : public StreamedOutcome {
         changes_(facts),
         diagnosis_(facts, workload_.timeline(), *changes_),
         timers_(facts),
-        lagging_(facts.roster, workload_.timeline(), *changes_),
+        lagging_(facts.roster, workload_.timeline(), *changes_, &facts.estimate),
         twins_(facts.roster),
         batch_limits_(facts),
         proposals_(facts, workload_.account()) {
@@ -322,7 +323,7 @@ class ConsensusOutcome final : public StreamedOutcome {
 
   void observe_replica(const Event& event) {
     dispatch<Voted, Certified, Decided, Executed, ProposalRefused, PhaseTimedOut, ViewEntered, Accused,
-             DagLeaderDecided, Checkpointed>(
+             DagLeaderDecided, Checkpointed, BlockExecuted>(
         *event.record,
         Overload{
             [&](const Voted& voted) {
@@ -353,6 +354,7 @@ class ConsensusOutcome final : public StreamedOutcome {
               round_of(event, decided.sequence).first.skipped = !decided.committed;
             },
             [&](const Checkpointed& checkpoint) { lagging_.on_checkpointed(event, checkpoint.sequence); },
+            [&](const BlockExecuted& block) { lagging_.on_block_executed(event, block.sequence); },
         });
   }
 
@@ -473,6 +475,7 @@ class ConsensusOutcome final : public StreamedOutcome {
       if (round.executed && sequence > common) slots.push_back({sequence, round.requests, round.executed_at});
     });
     std::ranges::sort(slots, {}, &LaggingReplicas::ExecutedSlot::sequence);
+    slots = lagging_.finished(group, std::move(slots));
     const std::optional<LaggingReplicas::Lag> lag =
         lagging_.lag(group, slots, end.at, end.at < stop_at_ && requests_.open().empty());
     if (!lag) return std::nullopt;

@@ -7,6 +7,7 @@
 #include "core/groups/agent_options.hpp"
 #include "core/groups/execution.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/member_plan.hpp"
 
 namespace conclave {
 
@@ -38,16 +39,15 @@ std::uint64_t largest_block_of(const Group& replicas, const NetworkEstimate& est
   return all_propose ? batch * replicas.agents.count : batch;
 }
 
-/// The time of the last planned restart of a replica within the run; zero if there is none. Any outage counts.
-Duration last_restart_of(const Group& replicas, const Scenario& scenario) {
+/// The last planned time within the run at which a replica may begin with an empty state; zero if there is none.
+Duration last_empty_start_of(const Group& replicas, const Scenario& scenario) {
   Duration last{};
-  for (const OutageSection& outage : scenario.outages)
-    if (outage.host && outage.until && *outage.until < scenario.stop_at) last = std::max(last, *outage.until);
+  if (replicas.plan) last = std::min(replicas.plan->due(replicas.plan->last_stage()) - kStartOfRun, scenario.stop_at);
 
   const auto is_replica = [&replicas](AgentId id) { return replicas.agents.contains(id); };
   for (const BehaviourFault& fault : scenario.faults) {
     const Time until = fault.behaviour.window.until;
-    if (benign_fault(fault.behaviour.name) == BenignFault::restart && until < Time(scenario.stop_at) &&
+    if (restart_state(fault.behaviour) == RestartState::lost && until < Time(scenario.stop_at) &&
         std::ranges::any_of(fault.agents, is_replica))
       last = std::max(last, until - kStartOfRun);
   }
@@ -74,7 +74,7 @@ Duration longest_replay_execution(const Scenario& scenario, const NetworkEstimat
     if (slowest_execution(estimate, group, 1, 1) == Duration::zero()) continue;
     const std::uint64_t requests = requests_for_replicas(group, scenario.roster, estimate);
     const Duration whole_log = slowest_execution(estimate, group, requests, requests);
-    longest = std::max(longest, std::min(whole_log, last_restart_of(group, scenario)));
+    longest = std::max(longest, std::min(whole_log, last_empty_start_of(group, scenario)));
   }
   return longest;
 }

@@ -10,7 +10,8 @@ namespace conclave {
 /// The time for the largest block that the workloads can fill.
 Duration longest_block_execution(const Scenario& scenario, const NetworkEstimate& estimate);
 
-/// The time in which a replica that restarts executes its log again, during which it answers nothing.
+/// The time in which a replica that joins, or restarts without its state, executes the log of the others. It answers
+/// nothing meanwhile.
 Duration longest_replay_execution(const Scenario& scenario, const NetworkEstimate& estimate);
 
 }  // namespace conclave
