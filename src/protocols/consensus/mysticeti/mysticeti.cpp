@@ -137,7 +137,7 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
 
 void Mysticeti::on_transaction(const View& view, const Request& request, Outbox& out) {
   if (context_ && !context_->refusal({view.self, request.number, request.payload_bytes}).empty())
-    return MysticetiTransactions::refuse(request, out);
+    return Bundler::refuse(request, out);
   transactions_.submit(request);
 }
 

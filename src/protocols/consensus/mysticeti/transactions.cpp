@@ -1,25 +1,11 @@
 #include "protocols/consensus/mysticeti/transactions.hpp"
 
 #include <algorithm>
-#include <limits>
-#include <string>
 
-#include "core/work_events.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
-
-namespace {
-
-constexpr const char* kTransactionsKind = "transactions";
-
-}  // namespace
-
-void MysticetiTransactions::refuse(const Request& request, Outbox& out) {
-  out.emit(WorkUnitStarted{.kind = kTransactionsKind, .number = request.number, .request = request.number});
-  out.emit(WorkUnitEnded{.kind = kTransactionsKind, .number = request.number, .failed = true});
-}
 
 const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudget budget,
                                                      const std::set<RequestName>& in_blocks, Service& service) {
@@ -27,23 +13,16 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
   const auto in_no_block = [&](const Session& session) {
     return !idle(session) && !in_blocks.contains({view.self, session.bundle.request->number});
   };
-  if (waiting_.empty() || std::ranges::any_of(sessions_, in_no_block)) return nullptr;
+  if (bundler_.empty() || std::ranges::any_of(sessions_, in_no_block)) return nullptr;
 
   const auto rank = static_cast<std::uint32_t>(std::ranges::find_if(sessions_, idle) - sessions_.begin());
   if (rank == kSessionsMax) return nullptr;
 
-  MysticetiBundle fresh;
-  std::uint32_t bytes = 0;
-  for (; !waiting_.empty(); waiting_.pop_front()) {
-    const Transaction next = waiting_.front();
-    if (next.bytes > std::numeric_limits<std::uint32_t>::max() - bytes || !budget.take(next.bytes)) break;
-    bytes += next.bytes;
-    fresh.transactions.push_back(next.number);
-  }
-
-  // The workload's numbers also grow across a restart.
-  const std::uint64_t number = ClientSession{view.self, rank}.number(fresh.transactions.back());
-  fresh.request = view.crypto.sign(ClientRequest{.client = view.self, .number = number, .operation = {bytes}});
+  const Bundle sealed = bundler_.seal(budget);
+  const std::uint64_t number = ClientSession{view.self, rank}.number(sealed.number());
+  const MysticetiBundle fresh{
+      view.crypto.sign(ClientRequest{.client = view.self, .number = number, .operation = {sealed.bytes}}),
+      sealed.transactions};
   return reopen(fresh, service) ? &sessions_[rank].bundle : nullptr;
 }
 
@@ -60,8 +39,7 @@ void MysticetiTransactions::issue(const View& view, const std::vector<ClientRequ
     const auto& [request, transactions] = session.bundle;
     if (!request || session.issued || std::ranges::find(requests, request) == requests.end()) continue;
     session.issued = true;
-    for (const std::uint64_t number : transactions)
-      emit_when_durable(view, WorkUnitStarted{.kind = kTransactionsKind, .number = number, .request = number}, out);
+    Bundler::report_start(view, transactions, out);
     emit_when_durable(view, RequestIssued{.request = transactions.back(), .digest = request->digest()}, out);
   }
 }
@@ -71,8 +49,7 @@ void MysticetiTransactions::complete(const Service& service, Outbox& out) {
     const auto& [request, transactions] = session.bundle;
     if (!request || !service.executed(*request)) continue;
     out.emit(RequestCompleted{.request = transactions.back(), .result = service.result_of(*request)});
-    for (const std::uint64_t number : transactions)
-      out.emit(WorkUnitEnded{.kind = kTransactionsKind, .number = number});
+    Bundler::report_completion(transactions, out);
     session = {};
   }
 }

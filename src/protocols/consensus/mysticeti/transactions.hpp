@@ -1,8 +1,8 @@
 // The transactions of a validator's own `workload`, which reach it without a client or a network.
 //
 // The transactions that wait when it makes a block become one bundle: a request that the validator signs as its own
-// client, and that has the bytes of them all. Every validator executes a bundle as one request. A transaction is a unit
-// of work from its offer until its own validator has executed its bundle.
+// client, and that has the bytes of them all. A transaction is a unit of work from its offer until its own validator
+// has executed its bundle (consensus/bundler.hpp).
 //
 // The authors load 100 validators with 100,000 transactions per second. An event and a reply for each transaction and
 // validator would be ten million of each per simulated second. One memoised execution for all validators would be cheap
@@ -13,10 +13,10 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <set>
 #include <vector>
 
+#include "protocols/consensus/bundler.hpp"
 #include "protocols/consensus/service.hpp"
 
 namespace conclave {
@@ -33,10 +33,8 @@ struct MysticetiBundle {
 
 class MysticetiTransactions {
  public:
-  bool waiting() const { return !waiting_.empty(); }
-  void submit(const Request& request) { waiting_.push_back({request.number, request.payload_bytes}); }
-  /// Ends a transaction that is not valid.
-  static void refuse(const Request& request, Outbox& out);
+  bool waiting() const { return !bundler_.empty(); }
+  void submit(const Request& request) { bundler_.add(request); }
   /// Gives the service a bundle of the oldest transactions that fit the budget, and returns it. Returns nullptr if none
   /// waits, or if an earlier bundle is in no block.
   const MysticetiBundle* bundle(const View& view, ByteBudget budget, const std::set<RequestName>& in_blocks,
@@ -52,17 +50,13 @@ class MysticetiTransactions {
   bool reopen(const MysticetiBundle& bundle, Service& service);
 
  private:
-  struct Transaction {
-    std::uint64_t number;
-    std::uint32_t bytes;
-  };
   struct Session {
     /// The bundle of this session. It has no request while the session is idle.
     MysticetiBundle bundle;
     bool issued = false;
   };
 
-  std::deque<Transaction> waiting_;
+  Bundler bundler_;
   /// Each open bundle has a session of its own, because a bundle that is proposed again follows later ones.
   std::vector<Session> sessions_;
 };
