@@ -131,7 +131,8 @@ void Service::execute(const View& view, std::uint64_t view_number, std::uint64_t
                       .request = ClientSession::plain(request->number),
                       .digest = digest,
                       .request_digest = request->digest(),
-                      .result = history_});
+                      .result = history_,
+                      .transactions = request->transactions});
     if (request->subject) out.emit(MessageRecorded{.sender = request->client, .message = *request->subject});
     if (!view.peers.contains(request->client)) reply(request->client, session.reply, out);
   }

@@ -18,6 +18,7 @@ MysticetiHeader MysticetiHeader::of(const MysticetiBlock& block) {
                                .operation_bytes = request->operation.bytes,
                                .operation_hash = {kOperationHashBytes},
                                .subject = request->subject,
+                               .transactions = request->transactions,
                                .signature = request->signature});
   return header;
 }
@@ -35,6 +36,7 @@ MysticetiBlockPtr MysticetiHeader::block() const {
                                                  .number = request.number,
                                                  .operation = {request.operation_bytes},
                                                  .subject = request.subject,
+                                                 .transactions = request.transactions,
                                                  .signature = request.signature}));
   return share(std::move(whole));
 }

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/optional_part.hpp"
 #include "protocols/consensus/mysticeti/block.hpp"
 
 namespace conclave {
@@ -18,6 +19,7 @@ struct MysticetiRequestHeader {
   std::uint32_t operation_bytes = 0;
   Filler operation_hash;
   std::optional<Digest> subject;
+  std::optional<std::uint32_t> transactions{};
   Signature signature;
   static void fields(auto& self, auto& field) {
     field("client", self.client);
@@ -25,6 +27,7 @@ struct MysticetiRequestHeader {
     field("operation_bytes", self.operation_bytes);
     field("operation_hash", self.operation_hash);
     field("subject", self.subject);
+    optional_part(field, "transactions", self.transactions);
     field("client_signature", self.signature);
   }
 };

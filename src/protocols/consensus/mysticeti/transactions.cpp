@@ -19,11 +19,12 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
   if (rank == kSessionsMax) return nullptr;
 
   const Bundle sealed = bundler_.seal(budget);
-  const std::uint64_t number = ClientSession{view.self, rank}.number(sealed.number());
-  const MysticetiBundle fresh{
-      view.crypto.sign(ClientRequest{.client = view.self, .number = number, .operation = {sealed.bytes}}),
-      sealed.transactions};
-  return reopen(fresh, service) ? &sessions_[rank].bundle : nullptr;
+  const ClientRequestPtr request =
+      view.crypto.sign(ClientRequest{.client = view.self,
+                                     .number = ClientSession{view.self, rank}.number(sealed.number()),
+                                     .operation = {sealed.bytes},
+                                     .transactions = sealed.stated_count()});
+  return reopen({request, sealed.transactions}, service) ? &sessions_[rank].bundle : nullptr;
 }
 
 bool MysticetiTransactions::reopen(const MysticetiBundle& bundle, Service& service) {

@@ -323,7 +323,8 @@ void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {
                     .request = ClientSession::plain(request.number),
                     .digest = slot.digest,
                     .request_digest = slot.digest,
-                    .result = state_});
+                    .result = state_,
+                    .transactions = request.transactions});
   if (request.subject) out.emit(MessageRecorded{.sender = request.client, .message = *request.subject});
   if (term_.leads()) reply(view, request, out);
 }

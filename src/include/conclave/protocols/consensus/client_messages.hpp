@@ -10,6 +10,7 @@
 
 #include "core/containers/memo.hpp"
 #include "core/digest.hpp"
+#include "core/optional_part.hpp"
 #include "core/record.hpp"
 #include "core/signature.hpp"
 #include "protocols/consensus/client_session.hpp"
@@ -27,6 +28,8 @@ struct ClientRequest : RecordOf<ClientRequest> {
   std::uint64_t number = 0;
   Filler operation;
   std::optional<Digest> subject;  ///< as of Request
+  /// The number of transactions of a bundle (bundler.hpp). It is absent for a single one.
+  std::optional<std::uint32_t> transactions{};
   Signature signature;
   Memo<Digest> digest_memo{};  ///< not fields: they follow from them
   MemoFor<Digest, Digest> history_memo{};
@@ -38,6 +41,7 @@ struct ClientRequest : RecordOf<ClientRequest> {
     field("number", self.number);
     field("operation", self.operation);
     field("subject", self.subject);
+    optional_part(field, "transactions", self.transactions);
     field("signature", self.signature);
   }
   Meaning meaning() const { return {MessageRole::request}; }

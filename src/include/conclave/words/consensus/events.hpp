@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "core/choices.hpp"
 #include "core/digest.hpp"
 #include "core/ids.hpp"
+#include "core/optional_part.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
 
@@ -211,6 +213,8 @@ struct Executed : RecordOf<Executed> {
   Digest digest;
   Digest request_digest;
   Digest result;
+  /// The request's field of this name, by which `execution` multiplies its time. It is absent for one transaction.
+  std::optional<std::uint32_t> transactions{};
   static void fields(auto& self, auto& field) {
     field("sequence", self.sequence);
     field("client", self.client);
@@ -218,6 +222,7 @@ struct Executed : RecordOf<Executed> {
     field("digest", self.digest);
     field("request_digest", self.request_digest);
     field("result", self.result);
+    optional_part(field, "transactions", self.transactions);
   }
 };
 
