@@ -10,7 +10,7 @@
 namespace conclave {
 
 std::string_view served_by(const Group& group) {
-  return traits_of(ProtocolKind::kName, group.protocol).serves;
+  return group.serves.empty() ? traits_of(ProtocolKind::kName, group.protocol).serves : group.serves;
 }
 
 bool is_marked_by_work_events(std::string_view kind) {
@@ -29,7 +29,12 @@ std::string counted_work(std::uint64_t count, std::string_view kind) {
 
 bool bundles_its_work(const Group& group) {
   const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
-  return traits.replica.quorum != QuorumRule::undeclared && is_marked_by_work_events(traits.serves);
+  const bool has_requests = traits.replica.quorum != QuorumRule::undeclared || is_requesting_client(group);
+  return has_requests && is_marked_by_work_events(served_by(group));
+}
+
+bool is_requesting_client(const Group& group) {
+  return traits_of(ProtocolKind::kName, group.protocol).serves == kRequestsWork;
 }
 
 ServingAgents::ServingAgents(const Roster& roster, std::string_view kind) : serves_(roster.size()) {

@@ -41,8 +41,10 @@ bool is_marked_by_work_events(std::string_view kind);
 /// Returns a text such as "1 job" or "2 jobs". Only the families' kinds have a known singular, so any other gives
 /// "1 unit of orders".
 std::string counted_work(std::uint64_t count, std::string_view kind);
-/// True if the group's replicas serve such a kind themselves. Their consensus requests are then bundles of its units.
+/// True if the group serves a marked kind through consensus. Its requests are then bundles of that kind's units.
 bool bundles_its_work(const Group& group);
+/// True if the group sends its workload to replicas, in bundles or not.
+bool is_requesting_client(const Group& group);
 
 /// The agents whose protocol serves one kind of work.
 class ServingAgents {

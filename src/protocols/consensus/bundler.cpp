@@ -21,8 +21,8 @@ WorkUnitEnded end_of_transaction(std::uint64_t number, bool failed) {
 
 }  // namespace
 
-Bundle Bundler::seal(ByteBudget budget) {
-  Bundle bundle;
+SealedBundle Bundler::seal(ByteBudget budget) {
+  SealedBundle bundle;
   for (; !waiting_.empty(); waiting_.pop_front()) {
     const Transaction next = waiting_.front();
     if (next.bytes > std::numeric_limits<std::uint32_t>::max() - bundle.bytes || !budget.take(next.bytes)) break;

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,6 +19,7 @@
 #include "core/member_plan.hpp"
 #include "core/offers.hpp"
 #include "protocols/consensus/client/options.hpp"
+#include "protocols/consensus/client/request_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/execution_load.hpp"
 #include "words/consensus/configured.hpp"
@@ -29,8 +31,9 @@ namespace {
 /// A group of agents that sends requests to the replicas.
 struct Clients {
   const Group* group;
+  /// It is null if the estimate does not know the workload.
+  std::shared_ptr<const OfferedLoad> offered;
   PathEstimate path;           ///< the path to the replicas
-  const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
   Duration cost;               ///< a mean request's time on the leader's link, connection, processor, disk or executor
   Duration arrival_cost;       ///< the `cost` without sending the request on
@@ -90,7 +93,7 @@ Duration idle_latency(const Deployment& deployment, const Group& replicas, const
   const Duration sending = traits.every_replica_proposes ? path.message(request) : path.broadcast(request);
 
   Duration latency = sending + peers.broadcast(request) + voting + path.reversed().fan_in(kVoteEstimate) +
-                     sync_latency(deployment, replicas) + ExecutionLoad(deployment.estimate, replicas).latency(1);
+                     sync_latency(deployment, replicas) + execution_load(deployment, replicas).latency(1);
   for (const std::string_view pause : {"batch_delay", "timeout_commit"})
     latency += configured_option<Duration>(deployment.estimate, replicas, pause).value_or(Duration{});
 
@@ -153,7 +156,12 @@ Duration time_on_connection(const Deployment& deployment, const Group& replicas,
 /// Describes a group as clients of the replicas. Returns nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
-  const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
+  const RequestLoad requests = request_load(deployment.estimate, group);
+  path.senders.payload_bytes = requests.payload_bytes;
+  path.senders.requests = requests.requests;
+  path.senders.every = requests.every;
+
+  const std::shared_ptr<const OfferedLoad>& offered = requests.offered;
   if (path.senders.requests == 0 || (offered && offered->time_until_end() < Duration::zero())) return std::nullopt;
 
   const std::optional<ClientOptions> options = client_options_of(deployment.estimate, group);
@@ -173,15 +181,15 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
 
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
-  const Duration executing = ExecutionLoad(deployment.estimate, replicas).request_cost();
+  const Duration executing = ExecutionLoad(deployment.estimate, replicas, requests.transactions).request_cost();
   const Duration arrival_cost = std::max({processing, path.receiving(bytes), writing});
   const Duration proposing =
       std::max({leader.transmission(copies * bytes), path_of_proposals(deployment, replicas).sending(copies * bytes),
                 time_on_connection(deployment, replicas, bytes) / proposers});
 
   return Clients{.group = &group,
-                 .path = path,
                  .offered = offered,
+                 .path = path,
                  .mean = {.bytes = bytes, .signatures = 1},
                  .cost = std::max({arrival_cost, proposing, executing}),
                  .arrival_cost = arrival_cost,
@@ -385,7 +393,7 @@ std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& rep
 /// Sets the members of `load` that describe an executor for which the ordering waits. Requires `load.sessions`.
 void add_execution_wait(ClientLoad& load, std::vector<Clients> all, const Deployment& deployment,
                         const Group& replicas) {
-  const ExecutionLoad execution(deployment.estimate, replicas);
+  const ExecutionLoad execution = execution_load(deployment, replicas);
   if (!execution.section().lag) return;
   load.wait_per_block = execution.section().per_block;
   load.wait_per_request = execution.section().per_request;
@@ -393,8 +401,12 @@ void add_execution_wait(ClientLoad& load, std::vector<Clients> all, const Deploy
   const Duration cost = std::max(execution.request_cost(), Duration(1));
   for (Clients& clients : all) clients.cost = cost;
   load.backlog = load.sessions + static_cast<std::uint64_t>(unbounded_queue(all) / cost);
-  // Replicas that all propose add one request to each block for their own workload.
-  if (replica_traits(replicas).every_replica_proposes) load.backlog += replicas.agents.count;
+  if (!replica_traits(replicas).every_replica_proposes) return;
+
+  // Replicas that all propose add a bundle of their own workload to each block, with the arrivals of one commit.
+  load.backlog += replicas.agents.count;
+  if (const std::optional<Clients> own = clients_of(deployment, replicas, replicas); own && own->offered)
+    load.backlog += own->offered->most_within(own->idle_latency);
 }
 
 /// A batch has one signature more than it has requests.
@@ -534,7 +546,7 @@ Duration longest_backlog(const Deployment& deployment, const Group& replicas) {
 
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas) {
   std::vector<Clients> all = all_clients(deployment, replicas);
-  const Duration executing = ExecutionLoad(deployment.estimate, replicas).ordering_cost();
+  const Duration executing = execution_load(deployment, replicas).ordering_cost();
   for (Clients& clients : all) {
     const AgentsEstimate& leader = clients.path.receivers;
     clients.cost = leader.handling + leader.verify + leader.sign + executing;
@@ -563,7 +575,7 @@ void derive_request_limit(std::string_view option, std::uint32_t& limit, const D
 
   // A replica verifies and executes each request, and signs its reply. A proposal carries at least its digest.
   const Duration cost = std::max(
-      {peers.senders.verify + peers.senders.sign + ExecutionLoad(deployment.estimate, replicas).section().per_request,
+      {peers.senders.verify + peers.senders.sign + execution_load(deployment, replicas).section().per_request,
        peers.sending(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
 
   const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);

@@ -23,7 +23,10 @@
 //
 // With `proposals`, each request carries the digest of the next one. A replica whose context rejects a request says so
 // at once, without consensus. The client then asks all replicas, and f + 1 equal refusals end the request.
+//
+// With `bundle`, the workload's requests are transactions, and each sealed bundle of them is one request.
 
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -60,9 +63,8 @@ class ConsensusClient final : public Protocol {
     match(
         input,
         [&](const Request& wanted) {
-          sessions_.offer(wanted);
-          issue_waiting(view, out);
-          if (settings_.reports_queue && sessions_.has_waiting()) out.emit(RequestQueued{.request = wanted.number});
+          if (!bundles_) return submit(view, wanted, out);
+          bundles_->add(view, wanted, out, [&](const SealedBundle& bundle) { on_sealed(view, bundle, out); });
         },
         [&](const Message& message) {
           if (const auto reply = reply_in(message.body)) return on_reply(view, message, *reply, out);
@@ -76,8 +78,13 @@ class ConsensusClient final : public Protocol {
           queued_ = {};
           for (std::uint32_t rank = 0; rank < sessions_.used(); rank++)
             if (sessions_.find(rank)) out.set_timer(retry_of(rank), settings_.retry);
+          if (bundles_) bundles_->on_restart(view, out);
         },
-        [&](const TimerFired& timer) { on_timer(view, static_cast<std::uint32_t>(timer.key.id), out); });
+        [&](const TimerFired& timer) {
+          if (!bundles_ || timer.key.name != ClientBundles::kWaitTimer.name)
+            return on_timer(view, static_cast<std::uint32_t>(timer.key.id), out);
+          if (const SealedBundle* bundle = bundles_->on_timer(view, out)) on_sealed(view, *bundle, out);
+        });
     if (const std::uint32_t count = settings_.unpaced ? sessions_.ask_for_requests() : 0)
       out.emit(RequestsWanted{.count = count});
     pacing_.record(view, out);
@@ -98,9 +105,21 @@ class ConsensusClient final : public Protocol {
         retries_(parts.retries),
         pacing_(std::move(parts.pacing)),
         proposals_(std::move(parts.proposals)),
-        refusals_(std::move(parts.refusals)) {}
+        refusals_(std::move(parts.refusals)),
+        bundles_(std::move(parts.bundles)) {}
 
   // Sending.
+
+  void on_sealed(const View& view, const SealedBundle& bundle, Outbox& out) {
+    submit(view, Request{bundle.number(), bundle.bytes}, out);
+  }
+
+  /// Requires ascending numbers, because replicas skip a request that follows a later one of its session.
+  void submit(const View& view, const Request& wanted, Outbox& out) {
+    sessions_.offer(wanted);
+    issue_waiting(view, out);
+    if (settings_.reports_queue && sessions_.has_waiting()) out.emit(RequestQueued{.request = wanted.number});
+  }
 
   void issue_waiting(const View& view, Outbox& out) {
     while (OpenRequest* request = sessions_.open_next()) {
@@ -142,10 +161,12 @@ class ConsensusClient final : public Protocol {
   void order(const View& view, OpenRequest& request, Outbox& out, bool read_only = false) {
     leave_queue(request.attempt.session, out);
     const Request wanted = request.wanted;
+    const auto transactions = bundles_ ? bundles_->stated_count(wanted.number) : std::nullopt;
     const ClientRequestPtr message = view.crypto.sign(ClientRequest{.client = view.self,
                                                                     .number = number(view, request),
                                                                     .operation = {wanted.payload_bytes},
-                                                                    .subject = wanted.subject});
+                                                                    .subject = wanted.subject,
+                                                                    .transactions = transactions});
     sessions_.issue(request.attempt.session, message, message->number, false, view.now);
     out.emit(RequestIssued{.request = wanted.number, .digest = message->digest(), .read_only = read_only});
     send_first(view, request, out);
@@ -187,6 +208,7 @@ class ConsensusClient final : public Protocol {
     leave_queue(attempt.session, out);
     out.cancel_timer(retry_of(attempt.session));
     out.emit(RequestCompleted{.request = request.wanted.number, .result = reply.result});
+    if (bundles_) bundles_->complete(request.wanted.number, out);
     sessions_.close(attempt.session);
     issue_waiting(view, out);
   }
@@ -212,6 +234,7 @@ class ConsensusClient final : public Protocol {
     out.cancel_timer(retry_of(session));
     out.emit(RefusalAccepted{
         .request = request.wanted.number, .request_digest = refusal.request_digest, .reason = refusal.reason});
+    if (bundles_) bundles_->fail(request.wanted.number, out);
     sessions_.close(session);
     issue_waiting(view, out);
   }
@@ -278,6 +301,7 @@ class ConsensusClient final : public Protocol {
   RetransmitPacing pacing_;
   const std::optional<ProposalList> proposals_;
   const std::unique_ptr<RefusalVotes> refusals_;
+  const std::unique_ptr<ClientBundles> bundles_;
 };
 
 const bool registered =
@@ -290,10 +314,12 @@ const bool registered =
                                                       .idle_when_silent = true,
                                                       .retry_timer = {"retry", 0},
                                                       .known_peers = true,
-                                                      .finite_work = true}}) &&
+                                                      .finite_work = true,
+                                                      .serves_if = {kTransactionsKind, "bundle is given"}}}) &&
     declare_promises("consensus_client", {.checks = "progress, external_validity if accept_refusals is given, "
-                                                    "justified_refusal if accept_refusals is true"}) &&
-    declare_timers(kConsensusClientName, {{0, "retry"}});
+                                                    "justified_refusal if accept_refusals is true",
+                                          .timers = "bundle.wait"}) &&
+    declare_timers(kConsensusClientName, {{0, "retry"}, {ClientBundles::kWaitTimer.name, "bundle.wait"}});
 
 }  // namespace
 }  // namespace conclave

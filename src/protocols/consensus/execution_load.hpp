@@ -12,8 +12,10 @@ namespace conclave {
 /// All times are zero for a group without `execution`.
 class ExecutionLoad {
  public:
-  ExecutionLoad(const NetworkEstimate& estimate, const Group& replicas)
+  /// Each request has so many `transactions`.
+  ExecutionLoad(const NetworkEstimate& estimate, const Group& replicas, std::uint64_t transactions = 1)
       : section_(execution_of(estimate, replicas).value_or(ExecutionSection())) {
+    section_.per_request = repeated(section_.per_request, transactions);
     if (section_.per_block == Duration::zero()) return;
 
     batch_ = std::max(configured_option<std::uint32_t>(estimate, replicas, "batch").value_or(1), 1U);

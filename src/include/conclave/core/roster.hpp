@@ -29,6 +29,8 @@ struct Group {
   std::shared_ptr<const Stake> stake{};
   /// Null without `members` and `changes`; see core/member_plan.hpp. With it, `stake` has the weights at joining.
   std::shared_ptr<const MemberPlan> plan{};
+  /// The kind of work that its workload becomes by Traits::serves_if; empty if it is that of Traits::serves.
+  std::string_view serves{};
 };
 
 /// The worst behaviour of an agent. A benign agent crashes, pauses, slows down or restarts, but follows its protocol.
@@ -47,6 +49,8 @@ class Roster {
   /// Gives weights to the members of the group at this position in groups().
   void set_stake(std::size_t group, std::shared_ptr<const Stake> stake) { groups_.at(group).stake = std::move(stake); }
   void set_plan(std::size_t group, std::shared_ptr<const MemberPlan> plan) { groups_.at(group).plan = std::move(plan); }
+  /// The text must live as long as the roster.
+  void set_serves(std::size_t group, std::string_view kind) { groups_.at(group).serves = kind; }
   /// Declares the agent Byzantine.
   void mark_faulty(AgentId id);
   /// Raises the agent's class to at least this one.

@@ -245,6 +245,11 @@ enum class CoveredAgents : std::uint8_t {
   benign_only,   ///< only the agents that have nothing but benign behaviours in the whole run
 };
 
+struct ConditionalWork {
+  std::string_view kind{};
+  std::string_view condition{};  ///< a condition on the protocol's options
+};
+
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto`, `wall_clock` and `host_price`, each optionally followed by ` if CONDITION`; or `nothing`. A
@@ -300,6 +305,8 @@ struct Traits {
   /// Further conditions, such as a live coordinator. A failed run names those that its faults broke.
   std::span<const Assumption> assumptions{};
   CoveredAgents covers = CoveredAgents::undeclared;
+  /// The kind that the workload becomes instead, whose units then travel in bundles of the kind `serves`.
+  ConditionalWork serves_if{};
 };
 
 }  // namespace conclave

@@ -78,8 +78,9 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
 
   const std::string latency = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
   if (const std::string_view kind = bundled_work(); !kind.empty()) {
-    const std::string bundle = fmt::format("a request is a bundle of {} from when it is proposed", kind);
-    figures.add(fmt::format("{}, where {}", latency, bundle), bundle);
+    figures.add(latency);
+    figures.add_key(
+        fmt::format("{} carried the {}, each as one request", counted(work_->completed().size(), "bundle"), kind));
   } else if (longest_wait >= std::chrono::milliseconds(1)) {
     const std::string wait = fmt::format("up to {} in the client", rounded(longest_wait));
     figures.add(fmt::format("{}, including {}", latency, wait), "latency includes " + wait);
@@ -99,7 +100,8 @@ RunCauses RequestSummary::causes(Time end) const {
   const WorkCount all = account().count(end);
   std::uint64_t bundles = 0;
   account().each(end, [&](const WorkUnit& request) {
-    if (request.state == WorkState::failed && bundles_its_work(roster_.group_of(request.owner)))
+    if (request.state != WorkState::failed) return;
+    if (const Group& group = roster_.group_of(request.owner); bundles_its_work(group) && !is_requesting_client(group))
       bundles += request.count;
   });
   if (all.failed > bundles)

@@ -2,9 +2,11 @@
 //
 // A request needs the proposal of the slot in which it was first executed, and that needs the view of its leader.
 // The other stages of its WorkPath are milestones, because the first replica to decide need not be on its path.
+// A transaction has the stages of its bundle, which is the first request of its owner with at least its number.
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "observers/ledgers/consensus/member_changes.hpp"
@@ -13,6 +15,7 @@
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/reconfiguration.hpp"
+#include "words/consensus/request_queued.hpp"
 
 namespace conclave {
 
@@ -20,10 +23,14 @@ namespace {
 
 class RequestStages final : public StageTracker {
  public:
-  explicit RequestStages(const Roster& roster) : roster_(roster) {}
+  explicit RequestStages(const Roster& roster) : roster_(roster) {
+    for (const Group& group : roster.groups())
+      if (bundles_its_work(group)) bundled_kinds_.insert(served_by(group));
+  }
 
   bool reads_record(const RecordType& type) const override {
-    return is_kind_among<RequestIssued, ViewEntered, Proposed, Decided, Executed, RequestCompleted>(type);
+    return is_kind_among<RequestIssued, ViewEntered, Proposed, Decided, Executed, RequestCompleted>(type) ||
+           (!bundled_kinds_.empty() && is_kind_among<RequestQueued>(type));
   }
 
   void observe(const Event& event) override {
@@ -33,6 +40,8 @@ class RequestStages final : public StageTracker {
       on_decided(*decided, event.time);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
       requests_.try_emplace({event.agent, issued->request}, Progress{event});
+    } else if (const auto* queued = event.record->as<RequestQueued>()) {
+      queued_at_.try_emplace({event.agent, queued->request}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       ends_.add(event, event.agent, completed->request);
     } else if (const auto* proposed = event.record->as<Proposed>()) {
@@ -46,11 +55,16 @@ class RequestStages final : public StageTracker {
   }
 
   WorkEnds* ends_of(std::string_view kind) override { return kind == kRequestsWork ? &ends_ : nullptr; }
-  bool covers(std::string_view kind) const override { return kind == kRequestsWork && !replicas_.empty(); }
+  bool covers(std::string_view kind) const override {
+    return (kind == kRequestsWork || bundled_kinds_.contains(kind)) && !replicas_.empty();
+  }
 
-  void list(std::string_view, const StagedUnit& unit, EventSteps& steps, std::vector<UnitStage>& stages) override {
-    const auto known = requests_.find({unit.owner, unit.number});
-    const Progress request = known == requests_.end() ? Progress() : known->second;
+  void list(std::string_view kind, const StagedUnit& unit, EventSteps& steps, std::vector<UnitStage>& stages) override {
+    const bool is_bundled = kind != kRequestsWork;
+    const auto known = requests_.lower_bound({unit.owner, unit.number});
+    const bool is_known = known != requests_.end() && known->first.first == unit.owner &&
+                          (is_bundled || known->first.second == unit.number);
+    const Progress request = is_known ? known->second : Progress();
     const EventPlace& issued = request.issued;
     const Slot& slot = request.slot;
 
@@ -64,10 +78,13 @@ class RequestStages final : public StageTracker {
     }
 
     // The step of an offer has no parent, so a request that is issued in another step has stood in the client's queue.
-    const bool has_queued = issued.time > unit.offered && steps.parent_of(issued);
+    const bool has_queued = issued.time > unit.offered && (is_bundled || steps.parent_of(issued));
+    const auto queued = is_bundled && is_known ? queued_at_.find(known->first) : queued_at_.end();
+    const std::string_view after_offer = is_bundled ? kBundleWait : before_issue_;
     const auto add_before_proposal = [&](const EventPlace& began, UnitStage::Role role) {
       if (has_queued) stages.push_back(milestone_at(issued.time, after_issue));
-      stages.push_back({began, has_queued ? before_issue_ : after_issue, role});
+      if (queued != queued_at_.end()) stages.push_back(milestone_at(queued->second, before_issue_));
+      stages.push_back({began, has_queued ? after_offer : after_issue, role});
     };
     if (slot.view.agent != kNobody) add_before_proposal(slot.view, UnitStage::Role::condition);
     add_before_proposal({}, UnitStage::Role::wait);
@@ -85,6 +102,8 @@ class RequestStages final : public StageTracker {
   }
 
  private:
+  static constexpr std::string_view kBundleWait = "its bundle to be sent";
+
   struct Leadership {
     Time since;
     AgentId leader;
@@ -140,6 +159,8 @@ class RequestStages final : public StageTracker {
   std::map<AgentId, Leadership> first_proposers_;  ///< The key is the first agent of a group.
   std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
   std::map<std::pair<AgentId, std::uint64_t>, Progress> requests_;
+  std::set<std::string_view> bundled_kinds_;
+  std::map<std::pair<AgentId, std::uint64_t>, Time> queued_at_;  ///< It has the bundles that waited for a session.
   std::pair<std::uint64_t, Digest> last_decided_;
   std::pair<AgentId, std::uint64_t> last_executed_{kNobody, 0};
   WorkEnds ends_;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <limits>
 #include <vector>
 
 #include "core/component.hpp"
@@ -65,7 +66,43 @@ void check_proposal_options(const ClientOptions& options, const Deployment& depl
   }
 }
 
+void check_bundle_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
+                          Diagnostics& diagnostics) {
+  if (!options.bundling()) return;
+  const auto refuse = [&](std::string_view option, std::string problem, std::string hint) {
+    const Value* given = written.find(option);
+    diagnostics.error(given ? given->at : written.at, std::move(problem), std::move(hint));
+  };
+
+  if (deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName))
+    return refuse("bundle", "a client inside another component makes no bundles",
+                  fmt::format("use a group with `stack: [{}]`", kConsensusClientName));
+  if (options.read_only != Probability())
+    refuse("read_only", "a client that makes bundles sends no reads", "give `read_only` to another group of clients");
+  if (!options.proposals.empty())
+    refuse(kProposalsOption, "a client that makes bundles sends no `proposals`, because each is judged by itself",
+           "give `proposals` to another group of clients");
+
+  const Value* burst = deployment.estimate.options(deployment.group.name, "workload.burst");
+  if (options.closed_loop.value_or(burst != nullptr))
+    refuse(options.closed_loop.has_value() ? "closed_loop" : "bundle",
+           "a closed loop makes no bundles, because it waits for a result before it offers more",
+           options.closed_loop.has_value() ? "remove `closed_loop`, and give the workload a `rate`"
+                                           : "give the workload a `rate`, or set `closed_loop: false`");
+}
+
 }  // namespace
+
+const ParamTable& BundleOptions::params() {
+  static const auto table =
+      Params<BundleOptions>()
+          .add("bytes", &BundleOptions::bytes,
+               "payload at which a bundle is sealed. It is sealed earlier if the next transaction would exceed this "
+               "size, and a larger transaction goes alone",
+               {.least = ByteCount{1}, .most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
+          .add("wait", &BundleOptions::wait, "time after its first transaction at which a bundle is sealed");
+  return table;
+}
 
 const ParamTable& ClientOptions::params() {
   using Options = ClientOptions;
@@ -118,7 +155,11 @@ const ParamTable& ClientOptions::params() {
                "workload has more requests")
           .add(kAcceptRefusalsOption, &Options::accept_refusals,
                "replicas answer a request that their `context` rejects, and f + 1 equal refusals end it; otherwise it "
-               "stays open. By default true if they have a `context`"));
+               "stays open. By default true if they have a `context`")
+          .add("bundle", &Options::bundle,
+               "packs the workload's requests as transactions into bundles, each of which is one request with one "
+               "signature and one reply from each replica. Results and `progress` count the transactions, and "
+               "`outstanding` and the replicas' `batch` count the bundles. `{}` chooses the defaults"));
   return table;
 }
 
@@ -142,6 +183,7 @@ bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Gro
 void check_client_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
                           Diagnostics& diagnostics) {
   check_proposal_options(options, deployment, written, diagnostics);
+  check_bundle_options(options, deployment, written, diagnostics);
 
   const Group* group = deployment.roster.find(options.replicas);
   const Value* key = written.find("replicas");

@@ -31,6 +31,12 @@ struct Choices<ClientReads> {
                                                                         {ClientReads::unordered, "unordered"}};
 };
 
+struct BundleOptions {
+  ByteCount bytes{500'000};
+  Duration wait = std::chrono::milliseconds(100);
+  static const ParamTable& params();
+};
+
 struct ClientOptions {
   std::string replicas = "replica";
   std::optional<std::uint32_t> f;
@@ -45,6 +51,10 @@ struct ClientOptions {
   std::optional<bool> extend_retry;
   ProposalList proposals;
   std::optional<bool> accept_refusals;
+  std::optional<BundleOptions> bundle;
+
+  /// The rules for its bundles, or nothing if each request of the workload travels alone.
+  std::optional<BundleOptions> bundling() const { return bundle; }
   static const ParamTable& params();
 };
 

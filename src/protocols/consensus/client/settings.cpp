@@ -9,13 +9,15 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/estimates/protocol_growth.hpp"
 #include "core/estimates/relay_estimate.hpp"
 #include "core/estimates/remembering_estimate.hpp"
 #include "core/groups/group_stake.hpp"
+#include "core/text/wording.hpp"
 #include "core/work/unpaced_workload.hpp"
+#include "protocols/consensus/client/request_load.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
-#include "protocols/consensus/execution_load.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 
@@ -85,7 +87,7 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
 Duration retry_round_cost(const Deployment& deployment, const Group& replicas) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   const std::uint64_t copies = usually_asked(replicas) == Asked::leader ? replica.count : 1;
-  const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
+  const std::uint64_t bytes = request_load(deployment.estimate, deployment.group).payload_bytes + kRequestOverheadBytes;
   const Duration processing =
       replica.handling + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
   const PathEstimate path = direct_estimate(deployment.estimate).between(deployment.group.agents, replicas.agents);
@@ -191,6 +193,50 @@ void warn_about_peers(const ClientOptions& options, const Deployment& deployment
                     fmt::format("is not set, so the reads of `{}` can miss completed writes", **readers));
 }
 
+/// The requests of the run that could travel in bundles, and the first group that sends some of them.
+struct UnbundledRequests {
+  std::uint64_t count = 0;
+  std::string first_group;
+};
+
+UnbundledRequests unbundled_requests(const Deployment& deployment, const Group& replicas) {
+  const NetworkEstimate& estimate = deployment.estimate;
+  UnbundledRequests all;
+  for (const Group* group : estimate.groups_naming(deployment.roster, replicas)) {
+    const OfferedLoad* offered = offered_load(estimate, group->agents);
+    if (group->protocol != ProtocolCatalog::built_in_name(kConsensusClientName) || !offered || !offered->open_loop() ||
+        !is_client_of(estimate, *group, replicas))
+      continue;
+
+    const Value* proposals = estimate.options(group->name, group->protocol)->find(kProposalsOption);
+    const ClientOptions options = client_options_of(estimate, *group).value_or(ClientOptions());
+    if (options.bundling() || options.closed_loop == true || options.read_only != Probability() ||
+        (proposals && !proposals->items.empty()))
+      continue;
+
+    const Duration offering = std::max(offered->time_until_end(), Duration::zero());
+    all.count += std::min(estimate.of(group->agents).requests, offered->most_within(offering));
+    if (all.first_group.empty()) all.first_group = group->name;
+  }
+  return all;
+}
+
+/// Bundles change the results, so they are only suggested.
+void suggest_bundles(const Deployment& deployment, const Group& replicas, Derivation& derivation) {
+  constexpr std::uint64_t kExecutionsOfQuickRun = 5'000'000;
+  const auto requests =
+      remembered(deployment.estimate, replicas, [&] { return unbundled_requests(deployment, replicas); });
+  if (requests->first_group != deployment.group.name ||
+      requests->count * replicas.agents.count <= kExecutionsOfQuickRun)
+    return;
+
+  derivation.note(kProtocolGrowth, "bundle",
+                  fmt::format("is not set, so the run can be very slow: each of {} handles {} one by one. With "
+                              "`bundle: {{}}` one request carries many, which also changes the results",
+                              counted(replicas.agents.count, "replica"), counted(requests->count, "request")),
+                  {{"agents", replicas.agents.count}});
+}
+
 /// A refusal depends on no state, so it needs no quorum even if results do.
 std::unique_ptr<RefusalVotes> refusal_votes(const Group& replicas, ReplyQuorum::Rules rules) {
   rules.needs_quorum = false;
@@ -204,6 +250,7 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
   const Group& replicas = *deployment.roster.find(options.replicas);
   const std::optional<ClientReads> reads = reads_with(options.reads, deployment.estimate, replicas);
   const bool is_embedded = deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName);
+  const std::optional<BundleOptions> bundle = options.bundling();
   const ClientSettings settings{
       .replicas = replicas.agents,
       .retry = options.retry,
@@ -211,7 +258,7 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
       .read_only = reads ? options.read_only : Probability(),
       .unordered_reads = reads == ClientReads::unordered,
       .quorum_reads = reads_by_quorum(options.read_only, reads, replicas),
-      .reports_queue = is_embedded && !options.closed_loop.value_or(false),
+      .reports_queue = (is_embedded || bundle.has_value()) && !options.closed_loop.value_or(false),
       .unpaced = !is_embedded && is_unpaced(offer_schedule(deployment.estimate, deployment.self))};
 
   const ReplyQuorum::Rules quorum{.f = options.f.value_or(most_liars(replicas)),
@@ -230,7 +277,8 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
           .retries = retries,
           .pacing = RetransmitPacing(options.retransmit, options.retry, deployment, replicas),
           .proposals = options.proposals.empty() ? std::nullopt : std::optional(options.proposals),
-          .refusals = options.accept_refusals == true ? refusal_votes(replicas, quorum) : nullptr};
+          .refusals = options.accept_refusals == true ? refusal_votes(replicas, quorum) : nullptr,
+          .bundles = bundle ? std::make_unique<ClientBundles>(*bundle) : nullptr};
 }
 
 void derive_client_options(ClientOptions& options, const Deployment& deployment, Derivation& derivation) {
@@ -243,7 +291,7 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
   const Duration latency =
       request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
       commit_pause(deployment.estimate, replicas) +
-      ExecutionLoad(deployment.estimate, replicas).latency(std::max<std::uint64_t>(load.closed_sessions, 1));
+      execution_load(deployment, replicas).latency(std::max<std::uint64_t>(load.closed_sessions, 1));
   const Duration loaded = std::max(latency, load.latency_under_open_loops);
 
   if (!derivation.given("retry")) {
@@ -264,6 +312,7 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
                                                "each client only one request every {}",
                                                rounded(every)));
   warn_about_peers(options, deployment, derivation);
+  suggest_bundles(deployment, replicas, derivation);
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/derivation.hpp"
+#include "protocols/consensus/client/bundles.hpp"
 #include "protocols/consensus/client/congestion_hints.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client/refusal_votes.hpp"
@@ -27,7 +28,7 @@ struct ClientSettings {
   bool unordered_reads = false;
   /// Reads are answered by a quorum of replicas, each from its own state.
   bool quorum_reads = false;
-  /// The client is embedded, so no workload says when its requests are offered.
+  /// The client is embedded or makes bundles, so no workload says when its requests are offered.
   bool reports_queue = false;
   /// The workload offers a request only when the client asks for one.
   bool unpaced = false;
@@ -44,6 +45,8 @@ struct ClientParts {
   std::optional<ProposalList> proposals;
   /// The votes on refusals, or null unless the client accepts refusals.
   std::unique_ptr<RefusalVotes> refusals;
+  /// It is null unless the client makes bundles.
+  std::unique_ptr<ClientBundles> bundles;
 };
 
 /// Both functions require options that check_client_options() accepts.

@@ -18,7 +18,7 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
   const auto rank = static_cast<std::uint32_t>(std::ranges::find_if(sessions_, idle) - sessions_.begin());
   if (rank == kSessionsMax) return nullptr;
 
-  const Bundle sealed = bundler_.seal(budget);
+  const SealedBundle sealed = bundler_.seal(budget);
   const ClientRequestPtr request =
       view.crypto.sign(ClientRequest{.client = view.self,
                                      .number = ClientSession{view.self, rank}.number(sealed.number()),

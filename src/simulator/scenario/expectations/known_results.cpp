@@ -77,7 +77,10 @@ std::vector<std::string> measured_kinds(const Scenario& scenario) {
   if (const Value* chosen = scenario.resolved.find("measure")) return {chosen->text};
   std::vector<std::string> offered, served;
   for (const GroupSection& group : scenario.groups) {
-    const std::string_view kind = traits_of(ProtocolKind::kName, group.protocol.name).serves;
+    const Group* enrolled = scenario.roster.find(group.name);
+    const std::string_view kind = enrolled && !enrolled->serves.empty()
+                                      ? enrolled->serves
+                                      : traits_of(ProtocolKind::kName, group.protocol.name).serves;
     std::vector<std::string>& kinds = group.workload ? offered : served;
     if (!kind.empty() && !contains(kinds, kind)) kinds.emplace_back(kind);
   }

@@ -9,6 +9,7 @@
 #include "core/groups/host_price.hpp"
 #include "core/host/clock_options.hpp"
 #include "core/options/scenario_defaults.hpp"
+#include "core/setting_scope.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/files/job_file.hpp"
 #include "simulator/scenario/groups/access_link.hpp"
@@ -192,6 +193,12 @@ bool enrol(const Value& entry, const GroupSection& group, Draft& draft) {
                             fmt::format("expected at most {} in all", kAgentsMax));
   // A group of a wrong size takes part with nobody, so that faults may name it without further errors.
   roster.add(group.name, fits ? group.count : 0, group.protocol.name);
+
+  if (const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol.name)) {
+    const ConditionalWork& work = protocol->traits.serves_if;
+    if (!work.kind.empty() && SettingScope(group.protocol.options, protocol->params).holds(work.condition))
+      roster.set_serves(roster.groups().size() - 1, work.kind);
+  }
   return fits;
 }
 

@@ -66,7 +66,10 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
     add("time between failures", fmt::format("`{}`", join_text(fault.interval_names(), "`, `")));
   add("role", kRoleTexts[static_cast<std::size_t>(traits.stack.role)]);
   add("reads", reads_text(traits.reads));
-  add("serves", traits.serves);
+  const ConditionalWork& other = traits.serves_if;
+  add("serves", other.kind.empty()
+                    ? std::string(traits.serves)
+                    : fmt::format("{}, or {} if {}", traits.serves, other.kind, condition_text(other.condition)));
   if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
     add("promises", promises_text(promises_of(component.name)));
 

@@ -20,7 +20,7 @@ namespace conclave {
 /// The kind of work that a protocol with a Bundler serves.
 inline constexpr std::string_view kTransactionsKind = "transactions";
 
-struct Bundle {
+struct SealedBundle {
   /// The numbers that the transactions have in the workload. They ascend, and there is at least one.
   std::vector<std::uint64_t> transactions;
   /// The sum of their payloads.
@@ -44,7 +44,7 @@ class Bundler {
   std::uint64_t waiting_bytes() const { return waiting_bytes_; }
 
   /// Removes the oldest transactions that fit an unused budget, and at least one. Requires that some wait.
-  Bundle seal(ByteBudget budget = ByteBudget());
+  SealedBundle seal(ByteBudget budget = ByteBudget());
 
   /// Enters the transactions in the work ledger, once the agent's earlier writes are durable.
   static void report_start(const View& view, std::span<const std::uint64_t> transactions, Outbox& out);
