@@ -9,9 +9,9 @@
 #include "core/faults/agent_excuses.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/hosting/disk_events.hpp"
-#include "core/quorum.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observers/ledgers/consensus/quorum_weights.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/outcomes/consensus/group_size_advice.hpp"
 #include "observers/outcomes/consensus/stake_results.hpp"
@@ -95,20 +95,7 @@ void ConsensusDiagnosis::observe(const Event& event) {
 }
 
 std::uint64_t ConsensusDiagnosis::tolerated(const Group& group, const ConfigurationPeriod& members) const {
-  if (group.plan) return group.plan->tolerated(members.stake);
-  if (group.stake) return tolerated_stake(group);
-  const std::uint32_t n = group.agents.count;
-  if (tolerates_only_crashes(group)) return most_crashed(n);
-  return configured_option<std::uint32_t>(estimate_, group, "f").value_or(most_faulty(n));
-}
-
-std::uint64_t ConsensusDiagnosis::quorum(const Group& group, const ConfigurationPeriod& members) const {
-  const std::uint64_t total = members.stake.total(), f = tolerated(group, members);
-  const QuorumRule rule = replica_traits(group).quorum;
-  return rule == QuorumRule::majority                    ? total / 2 + 1
-         : rule == QuorumRule::two_thirds || group.stake ? members.stake.quorum()
-         : rule == QuorumRule::all_but_f                 ? total - f
-                                                         : (total + f) / 2 + 1;
+  return tolerated_weight(estimate_, group, members.stake);
 }
 
 std::string ConsensusDiagnosis::untolerated_liars(const Group& group, const ConfigurationPeriod& members,
@@ -250,12 +237,13 @@ bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, TimeWindow wait
 bool ConsensusDiagnosis::lacks_quorum(const Group& group, const ConfigurationPeriod& members, Time until,
                                       std::string_view when, RunCause::Kind kind, RunCauses& causes) const {
   const std::uint64_t reachable = connectivity_->most_reachable(group.agents, members.stake, until);
-  if (reachable >= quorum(group, members)) return false;
+  const std::uint64_t quorum = quorum_weight(estimate_, group, members.stake);
+  if (reachable >= quorum) return false;
 
   if (connectivity_->divides(group.agents, instant_before(until)))
     causes.push_back(
         {fmt::format("at most {} could reach each other at {}, and {} needs a quorum of {}",
-                     replicas_text(group, members, reachable), when, group.protocol, quorum(group, members)),
+                     replicas_text(group, members, reachable), when, group.protocol, quorum),
          kind});
   return true;
 }

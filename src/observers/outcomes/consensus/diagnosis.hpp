@@ -54,7 +54,6 @@ class ConsensusDiagnosis {
     bool had_leader = false;
   };
 
-  std::uint64_t quorum(const Group& group, const ConfigurationPeriod& members) const;
   void add_excess_faults(const Group& group, const ConfigurationPeriod& members, RunCauses& causes) const;
   void add_lost_states(const Group& group, const ConfigurationPeriod& members, std::uint64_t byzantine,
                        RunCauses& causes) const;
