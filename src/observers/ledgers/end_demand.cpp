@@ -23,6 +23,13 @@ bool JointDemand::has_failed(Time now) const {
                              [now](const Member& member) { return member.demand->has_failed(now); });
 }
 
+std::vector<AgentRange> JointDemand::stranded_clients(Time now) const {
+  std::vector<AgentRange> all;
+  for (const Member& member : members_.current())
+    for (const AgentRange clients : member.demand->stranded_clients(now)) all.push_back(clients);
+  return all;
+}
+
 Time JointDemand::effects_due(Time faults_end, Time now) const {
   Time latest = kStartOfRun;
   for (const Member& member : members_.current())

@@ -2,6 +2,7 @@
 
 import unittest
 
+from consensus_protocols import PROTOCOLS
 from consensus_support import COSTS, ConsensusTest
 from support import CHECK_FAILED
 
@@ -44,11 +45,45 @@ class Bounds(ConsensusTest):
 
 class End(ConsensusTest):
     def test_a_stated_bound_shortens_the_run_of_a_dead_group(self):
-        content = group("pbft", 7, crash("4..6"), checks=[{"progress": {"within": "15s"}}])
+        cut = {"link": "partition", "agents": "replica[4..6]", "from": "700ms"}
+        content = group("pbft", 7, cut, checks=[{"progress": {"within": "15s"}}])
         content["agents"][0]["pbft"] = {"view_timeout": "20s"}
         result = self.simulate(content, CHECK_FAILED)
         self.assertGreater(result["sim_time_s"], 10)
         self.assertLess(result["sim_time_s"], 40)
+
+    def ends_early(self, content):
+        """Runs a scenario whose requests fail, and would be due only after a minute."""
+        content["checks"] = [{"progress": {"within": "60s"}}, *content.get("checks", [])]
+        result = self.stall(content)
+        detail = next(check["detail"] for check in result["checks"] if check["name"] == "progress")
+        self.assertEqual(result["sim_time_s"] < 30, "no quorum can return" in detail, detail)
+        return result["sim_time_s"] < 30
+
+    def test_a_run_ends_when_no_quorum_can_return(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                self.assertTrue(self.ends_early(group(protocol, 7, crash("3..6"))))
+
+    def test_byzantine_replicas_count_as_up(self):
+        silent = {"behaviour": "silent", "agents": "replica[4]"}
+        self.assertFalse(self.ends_early(group("pbft", 7, crash("5..6"), silent)))
+
+    def test_a_check_of_silence_sees_the_whole_stall(self):
+        self.assertFalse(self.ends_early(group("raft", 7, crash("3..6"), checks=["deadlock"])))
+
+    def test_it_waits_for_replicas_that_return(self):
+        self.complete(group("pbft", 7, {"behaviour": "pause", "agents": "replica[3..6]", "from": "700ms", "until": "40s"}))
+
+    def test_it_waits_for_the_work_of_another_shard(self):
+        content = group("pbft", 7, crash("3..6"))
+        content["agents"] += [
+            {"group": "other", "count": 4, "stack": ["pbft"], "pbft": {"view_timeout": "20s"}},
+            {"group": "user", "stack": ["consensus_client"], "consensus_client": {"replicas": "other"},
+             "workload": {"requests": 1}}]
+        content["faults"].append({"behaviour": "crash", "agents": "other[0]", "at": "0s"})
+        result = self.stall(content)
+        self.assertEqual(2 + 1, result["consensus"]["requests_completed"])
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 // beyond the end of the run are not judged, and that is said; a run in which nothing could be judged does not hold, for
 // it has shown nothing. If replicas have a workload of their own, its units are judged instead of their bundles. Each
 // planned change of members has the same bound, and so has each unit that a protocol marks with work events.
+// Without `stop_at`, the requests of clients whose replicas have lost their quorum for good are overdue at once.
 //
 // Theory counts such bounds in Δ, the longest that a message takes once the network is well. With `delta` and `deltas`
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
@@ -25,7 +26,9 @@
 #include "core/options/liveness_options.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "core/work/derived_end.hpp"
 #include "observers/checkers/met_bound.hpp"
+#include "observers/ledgers/consensus/lost_quorums.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/consensus/request_work.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
@@ -92,6 +95,10 @@ class Progress final : public Checker, public EndDemand {
       if (bundles) bundled_kinds_.insert(served_by(group));
       if ((bundles || marks) && !marked_) marked_.emplace(facts);
     }
+
+    // Users' components are under test, so their traits do not prove that they need a quorum.
+    if (facts.stop_at == Time(kNoStopAt) && std::ranges::count(marking_, true) == 0)
+      facts_for_early_end_.emplace(facts);
   }
 
   static void check(const Options& options, const RunFacts&, const Value& written, Diagnostics& diagnostics) {
@@ -129,6 +136,16 @@ class Progress final : public Checker, public EndDemand {
     return is_overdue;
   }
 
+  std::vector<AgentRange> stranded_clients(Time now) const override {
+    if (!facts_for_early_end_ || requests_->clients().incomplete().empty()) return {};
+    const auto owed_requests = [this](Time at, const WorkAccount::Visit& visit) {
+      judged_requests()(at, [&](const WorkUnit& unit) {
+        if (unit.state == WorkState::open && tally_.deadline(unit, within_) != kNever) visit(unit);
+      });
+    };
+    return clients_without_quorum(owed_requests, *facts_for_early_end_, requests_->timeline(), now);
+  }
+
   Advisories advisories() const override {
     Advisories all = tally_.advisories();
     if (may_starve() && starved_owner() == kNobody)
@@ -141,6 +158,7 @@ class Progress final : public Checker, public EndDemand {
   }
 
   Verdict conclude(const RunEnd& end) override {
+    if (!end.interrupted) stranded_ = stranded_clients(end.at);
     const std::string kinds = judge_all(end.at);
     Verdict verdict = with_cases(worded_verdict(kinds), tally_.cases());
     if (const AgentId owner = starved_owner(); owner != kNobody)
@@ -175,6 +193,7 @@ class Progress final : public Checker, public EndDemand {
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} missed {} deadline. The first: {}", tally_.cases().violated, work,
                                    judged_ == 1 ? "its" : "their", earliest_missed_.verdict(judged_).detail);
+      if (has_judged_early_) verdict.detail += "; the run ended early, because no quorum can return";
       verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
     }
@@ -245,9 +264,19 @@ class Progress final : public Checker, public EndDemand {
     return join_text(kinds, " and ");
   }
 
+  bool is_stranded(const WorkUnit& request) const {
+    const auto owns = [&](AgentRange clients) { return clients.contains(request.owner); };
+    return request.state == WorkState::open && std::ranges::any_of(stranded_, owns);
+  }
+
   void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
     OlderWork older(units, end);
-    units(end, [&](const WorkUnit& unit) { judge(kind, unit, deadline(unit, older), end); });
+    units(end, [&](const WorkUnit& unit) {
+      const Time due = deadline(unit, older);
+      const bool is_early = kind == kRequestsWork && due > end && due != kNever && is_stranded(unit);
+      has_judged_early_ = has_judged_early_ || is_early;
+      judge(kind, unit, due, is_early ? due : end);
+    });
     has_queued_ = has_queued_ || older.has_excused();
     tally_.look_for_stop(units, end);
   }
@@ -347,6 +376,10 @@ class Progress final : public Checker, public EndDemand {
   std::vector<bool> served_;    ///< by agent: one of its units has ended
   std::set<std::string_view> bundled_kinds_;
   std::optional<WorkView<UserWork>> marked_;  ///< if some agent bundles or marks
+  /// It is empty if a lost quorum decides nothing in this run.
+  std::optional<RunFacts> facts_for_early_end_;
+  std::vector<AgentRange> stranded_;  ///< The result of stranded_clients() at the end of the run.
+  bool has_judged_early_ = false;     ///< A stranded request has failed before its deadline.
   bool has_queued_ = false;
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;

@@ -8,6 +8,7 @@
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
+#include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/planned_times.hpp"
 
 namespace conclave {
@@ -34,6 +35,12 @@ bool has_later_restart(const FaultTimeline& faults, AgentId id, Time now) {
   });
 }
 
+/// A check of silence tells a deadlock from attempts that fail, and nothing is known about users' checks.
+bool may_watch_stall(const CheckerCatalog::Chosen& check) {
+  const ComponentInfo& checker = *find_component(CheckerKind::kName, check.name);
+  return !checker.built_in || std::ranges::count(checker.params->names(), std::string_view(kSilenceOption)) > 0;
+}
+
 }  // namespace
 
 DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, const EndDemands& demands, Accounts accounts)
@@ -41,6 +48,7 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, const En
       demands_(demands),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
+      watches_stalls_(std::ranges::any_of(scenario.checks, may_watch_stall)),
       faults_end_(last_planned_event(scenario)),
       planned_until_(end_of_plan(scenario, facts.estimate)) {
   const LivenessBounds bounds(scenario, facts.estimate);
@@ -101,7 +109,8 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   if (end <= now && pending.waiting_since <= now - catch_up_) last_backlog_ = now;
   if (last_backlog_ >= end) end = std::min(last_backlog_ + catch_up_, survey.last_end + bound_);
 
-  Time awaited = survey.due ? kNever : kStartOfRun;
+  const bool awaits_work = survey.due && (end > now || !is_stranded(survey, now, pending));
+  Time awaited = awaits_work ? kNever : kStartOfRun;
   for (const EndDemand& demand : demands_)
     if (end <= now && awaited != kNever) awaited = std::max(awaited, demand.waits_until(faults_end_, Time(kNoStopAt)));
   if (awaited > now)
@@ -123,6 +132,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
                                (planned->second == UINT64_MAX || account.count(now).offered <= planned->second);
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = account.kind().name == kMessagesWork;
+  const bool are_requests = account.kind().name == kRequestsWork;
 
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
     if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now) &&
@@ -142,7 +152,20 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
     if (due == kNever) due = kStartOfRun;  // another agent may still complete it
     survey.due = std::max(survey.due.value_or(due), due);
     survey.open++;
+    if (are_requests) survey.clients.insert(unit.owner);
+    survey.has_other_work = survey.has_other_work || !are_requests;
   });
+}
+
+bool DecidedEnd::is_stranded(const WorkSurvey& survey, Time now, const PendingInputs& pending) const {
+  // If the platform's changes have no known end, a host may still return.
+  if (watches_stalls_ || survey.has_other_work || pending.platform_changes == kNever) return false;
+
+  std::set<AgentId> waiting = survey.clients;
+  for (const EndDemand& demand : demands_)
+    for (const AgentRange clients : demand.stranded_clients(now))
+      for (const AgentId id : clients) waiting.erase(id);
+  return waiting.empty();
 }
 
 bool DecidedEnd::has_failed(Time now) const {

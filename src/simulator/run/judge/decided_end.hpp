@@ -4,6 +4,9 @@
 //   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound. Once
 //     a check has failed, the longest bound of the checks suffices, which is shorter if the scenario states them.
 //
+// Requests are not awaited if their replicas have lost the quorum for good, because their check then fails them at once
+// (ledgers/consensus/lost_quorums.hpp).
+//
 // It also waits for the checkers' own deadlines, for the delayed effects of faults, and up to one bound for a backlog
 // in an inbox. Once a liveness check has failed, only completed units prolong the run, because a dead system can go on
 // failing its units for hours.
@@ -26,6 +29,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -69,10 +73,12 @@ class DecidedEnd final : public EndRule {
 
  private:
   struct WorkSurvey {
-    Time last_end{};            ///< The end of the plan or of the last planned unit, whichever is later.
-    Time last_completion{};     ///< As `last_end`, but only served units count.
-    std::optional<Time> due{};  ///< the latest deadline of the open units; nothing if none is open
-    std::uint64_t open = 0;     ///< the number of these units
+    Time last_end{};              ///< The end of the plan or of the last planned unit, whichever is later.
+    Time last_completion{};       ///< As `last_end`, but only served units count.
+    std::optional<Time> due{};    ///< the latest deadline of the open units; nothing if none is open
+    std::uint64_t open = 0;       ///< the number of these units
+    std::set<AgentId> clients{};  ///< The owners of the open requests.
+    bool has_other_work = false;  ///< Some open unit is no request.
   };
 
   struct EventCount {
@@ -85,6 +91,8 @@ class DecidedEnd final : public EndRule {
   /// Surveys list all units, so looks between them only count events.
   Time next_look(Time now) const;
   void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
+  /// True if all open work consists of requests that a check fails without waiting for their deadlines.
+  bool is_stranded(const WorkSurvey& survey, Time now, const PendingInputs& pending) const;
   bool has_failed(Time now) const;
   Time latest_deadline(Time now) const;
   /// Returns until when the computations, transfers and movements so far prolong the wait.
@@ -98,6 +106,7 @@ class DecidedEnd final : public EndRule {
   const EndDemands& demands_;
   const Accounts accounts_;
   const Time heal_at_;
+  const bool watches_stalls_;  ///< Some check may need the whole of a stall, even if its work has failed.
   Duration bound_{};
   Duration bound_of_checks_{};
   Duration catch_up_{};
