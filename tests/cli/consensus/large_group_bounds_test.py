@@ -30,6 +30,11 @@ class Bounds(ConsensusTest):
         self.assertEqual(calm, self.bound_s(group("pbft", 40, crash("20..25"), LIGHT_LOSS)))
         self.assertLess(calm, self.bound_s(group("pbft", 40, crash("0..3"), LIGHT_LOSS)))
 
+    def test_a_stable_leader_gets_room_for_one_view_change(self):
+        content = group("pbft", 7, LIGHT_LOSS)
+        content["agents"][0]["pbft"] = {"view_timeout": "12s"}
+        self.assertEqual(60, self.bound_s(content))
+
     def test_it_allows_for_faulty_leaders_after_an_honest_one_that_is_cut_off(self):
         cut = {"link": "partition", "agents": "replica[0..1]", "from": "700ms", "until": "3s"}
         self.assertGreater(self.bound_s(group("pbft", 40, crash("2..5"), cut)), 2 * self.bound_s(group("pbft", 40)))

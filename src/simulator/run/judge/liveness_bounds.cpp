@@ -340,7 +340,8 @@ std::optional<ShortenedBound> LivenessBounds::shortened_bound(std::size_t positi
 
 Duration LivenessBounds::catch_up() const {
   constexpr Duration kAwaitedTimerMost = std::chrono::seconds(5);
-  const Duration timer = fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily);
+  const Duration timer =
+      fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily, StableLeader::whole_timeout);
   // If an intermittent fault delays anything, open work or a waiting checker prolongs the run.
   const Duration delay = lasting_fault_delay(scenario_, IntermittentFaults::excluded);
   const Duration step = std::max(std::min(timer, kAwaitedTimerMost),
@@ -348,8 +349,8 @@ Duration LivenessBounds::catch_up() const {
   return std::max(kRecoveryStepLeast, repeated(step, 2));
 }
 
-Duration LivenessBounds::recovery_step(std::string_view family) const {
-  return std::max({kRecoveryStepLeast, longest_timer(family), network_round(), impaired_round(),
+Duration LivenessBounds::recovery_step(std::string_view family, StableLeader stable) const {
+  return std::max({kRecoveryStepLeast, longest_timer(family, stable), network_round(), impaired_round(),
                    longest_block_execution(scenario_, estimate_)}) +
          lasting_fault_delay(scenario_, IntermittentFaults::included);
 }
@@ -361,8 +362,8 @@ Duration LivenessBounds::longest_silence(std::string_view family) const {
   const Duration outages = faults.end > Time(scenario_.heal_at) ? repeated(faults.length, kWaitsPerFault) : Duration();
   const Duration waits = outages + slow_leader_changes() + longest_replay_execution(scenario_, estimate_);
 
-  const Duration recovery =
-      std::max(repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2));
+  const Duration step = recovery_step(family, StableLeader::whole_timeout);
+  const Duration recovery = std::max(repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(step, 2));
   return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
 }
 
@@ -395,7 +396,10 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
 }
 
 Duration LivenessBounds::of_family(std::string_view family) const {
-  const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), declared_bound(family));
+  // Under a stable leader, only retransmissions repeat. Five of its timeouts leave room for one unexpected view change,
+  // which takes up to three. The expected ones are added below.
+  const Duration step = recovery_step(family, StableLeader::half_timeout);
+  const Duration recovery = std::max(repeated(step, kRecoveryStepsPerBound), declared_bound(family));
 
   Duration overload{};
   for (const Group& group : scenario_.roster.groups())
@@ -405,7 +409,7 @@ Duration LivenessBounds::of_family(std::string_view family) const {
   return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
 }
 
-Duration LivenessBounds::longest_timer(std::string_view family) const {
+Duration LivenessBounds::longest_timer(std::string_view family, StableLeader stable) const {
   Duration timer{};
   for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
     const GroupSection& group = scenario_.groups[i];
@@ -416,10 +420,16 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
 
       const Traits& traits = info.traits;
       std::vector<std::string_view> paths = promised_timers(promises_of(info.name));
-      paths.insert(paths.end(), {traits.replica.leader_timeout, traits.retry_timer.option, traits.stack.holds_for,
-                                 traits.stack.suspects_after});
-      for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(info.name))
+      paths.insert(paths.end(), {traits.retry_timer.option, traits.stack.holds_for, traits.stack.suspects_after});
+      const std::string_view leader_timeout = traits.replica.leader_timeout;
+      const bool is_halved = stable == StableLeader::half_timeout && info.kind == ProtocolKind::kName &&
+                             !leader_timeout.empty() &&
+                             !views_of_faulty_leaders(scenario_, i).may_replace_honest_leader;
+
+      for (const Value* options : AgentOptions(estimate_, *scenario_.roster.find(group.name)).all(info.name)) {
         for (const std::string_view path : paths) timer = std::max(timer, timer_option(options, path));
+        timer = std::max(timer, timer_option(options, leader_timeout) / (is_halved ? 2 : 1));
+      }
       if (info.kind == ProtocolKind::kName) timer = std::max(timer, first_election_timeouts(scenario_, i, estimate_));
     }
   }

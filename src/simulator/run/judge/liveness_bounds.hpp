@@ -15,6 +15,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -53,6 +54,9 @@ class LivenessBounds {
   std::optional<ShortenedBound> shortened_bound(std::size_t position) const;
 
  private:
+  /// How much of its leader timeout counts as a timer for a group that is expected to keep its first honest leader.
+  enum class StableLeader : std::uint8_t { whole_timeout, half_timeout };
+
   /// The longest Promises::longest_bound of the family.
   Duration declared_bound(std::string_view family) const;
   /// The time from which a promised checker counts a bound that it computes itself, unless a temporary fault ends
@@ -62,10 +66,10 @@ class LivenessBounds {
   Duration of_family(std::string_view family) const;
   /// The time for which all agents of a sound system can be inactive while work is open.
   Duration longest_silence(std::string_view family) const;
-  Duration recovery_step(std::string_view family) const;
+  Duration recovery_step(std::string_view family, StableLeader stable) const;
   /// Adds the time for which lasting loss can stall a TCP connection.
   Duration with_tcp_backoff(Duration waits) const;
-  Duration longest_timer(std::string_view family) const;
+  Duration longest_timer(std::string_view family, StableLeader stable) const;
   /// The time for a broadcast of the largest payload and its replies.
   Duration network_round() const;
   /// The time for that broadcast at the rate that a permanent limit, or lasting loss under TCP, leaves.
