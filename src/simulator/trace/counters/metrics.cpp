@@ -79,6 +79,7 @@ void Metrics::merge(const Metrics& other) {
   for (std::size_t i = 0; i < messages_dropped.size(); i++) messages_dropped[i] += other.messages_dropped[i];
   bytes_sent += other.bytes_sent;
   timers_fired += other.timers_fired;
+  protocol_timers_fired += other.protocol_timers_fired;
   requests += other.requests;
   computations += other.computations;
   transfers += other.transfers;

@@ -63,6 +63,7 @@ struct Metrics {
   std::array<std::uint64_t, kDropReasons> messages_dropped{};
   std::uint64_t bytes_sent = 0;  ///< of all copies, headers included
   std::uint64_t timers_fired = 0;
+  std::uint64_t protocol_timers_fired = 0;  ///< The part of `timers_fired` that no layer and no fault has set.
   std::uint64_t requests = 0;
   std::uint64_t computations = 0;  ///< The number of computations that were completed.
   std::uint64_t transfers = 0;     ///< The number of transfers that were completed.
