@@ -171,8 +171,8 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   if (options) path.receivers.handling /= proposers;
 
   // Requests that go to every replica cross a shared link once for each replica behind it.
-  if (options && options->ask.value_or(usually_asked(replicas)) == Asked::all)
-    path.shared.fan_in = path.all_at_once().shared.fan_in;
+  const bool asks_all = options && options->ask.value_or(usually_asked(replicas)) == Asked::all;
+  if (asks_all) path.shared.fan_in = path.all_at_once().shared.fan_in;
 
   const std::uint64_t largest = path.senders.payload_bytes;
   const std::uint64_t bytes =
@@ -180,7 +180,10 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   const AgentsEstimate& leader = path.receivers;
 
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
-  const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
+  const Duration processing = leader.handling_of(bytes) + leader.verify;
+  const Duration writing = disk_time(deployment, replicas, bytes);
+  // A replica that has a request from its client handles its bytes again in the proposal.
+  const Duration following = processing + time_for_bytes(leader.handling_per_mb, asks_all ? bytes : 0);
   const Duration executing = ExecutionLoad(deployment.estimate, replicas, requests.transactions).request_cost();
   const Duration arrival_cost = std::max({processing, path.receiving(bytes), writing});
   const Duration proposing =
@@ -191,7 +194,7 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
                  .offered = offered,
                  .path = path,
                  .mean = {.bytes = bytes, .signatures = 1},
-                 .cost = std::max({arrival_cost, proposing, executing}),
+                 .cost = std::max({arrival_cost, proposing, following, executing}),
                  .arrival_cost = arrival_cost,
                  .idle_latency = idle_latency(deployment, replicas, path),
                  .outstanding = options ? options->outstanding : std::nullopt,
@@ -549,14 +552,15 @@ Duration longest_processor_backlog(const Deployment& deployment, const Group& re
   const Duration executing = execution_load(deployment, replicas).ordering_cost();
   for (Clients& clients : all) {
     const AgentsEstimate& leader = clients.path.receivers;
-    clients.cost = leader.handling + leader.verify + leader.sign + executing;
+    clients.cost = leader.handling_of(clients.mean.bytes) + leader.verify + leader.sign + executing;
   }
   return unbounded_queue(all);
 }
 
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
-  return replica.handling +
+  const bool handles_bytes = replica.handling_per_mb > Duration::zero();
+  return replica.handling_of(handles_bytes ? client_load(deployment, replicas).mean_request_bytes : 0) +
          (replica_traits(replicas).votes == VotePattern::to_leader ? replica.verify : Duration::zero());
 }
 
@@ -596,7 +600,8 @@ std::uint64_t bytes_within(Bandwidth bandwidth, Duration time) {
 }
 
 std::uint64_t bytes_on_connection(const PathEstimate& path, Duration time) {
-  return std::max(bytes_within(path.connection, time), path.window_bytes);
+  const std::uint64_t carried = std::max(bytes_within(path.connection, time), path.window_bytes);
+  return std::min(carried, bytes_within(path.receivers.handling_rate(), time));
 }
 
 std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
@@ -615,7 +620,7 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent) {
   constexpr std::uint64_t kLargest = 1'000'000'000'000;
-  if (batch_bytes || peers.bandwidth.bits_per_second == 0) return;
+  if (batch_bytes || narrower(peers.bandwidth, peers.receivers.handling_rate()).bits_per_second == 0) return;
 
   const std::uint64_t copies = std::max<std::uint32_t>(peers.receivers.count, 2) - 1;
   std::uint64_t bytes = std::min(bytes_within(peers.bandwidth, time) / copies, bytes_on_connection(peers, time));

@@ -606,6 +606,7 @@ void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
       if (!timer || timer->deadline != input.of.timer.deadline) return;  // cancelled or set again in time
       agent.timers.erase(timer);
       metrics_.timers_fired++;
+      if ((input.of.timer.key.layer & kLayersMax) == 0) metrics_.protocol_timers_fired++;
       stream_.timer(agent.log, agent.id, now_, input.of.timer.key);
       return step(agent, TimerFired{input.of.timer.key});
     }

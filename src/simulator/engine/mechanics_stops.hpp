@@ -52,7 +52,7 @@ template <class Derived>
   }
 
   CONCLAVE_ASSERT(process.state() == Process::State::up && !process.step);
-  const Duration work = run_protocol(agent, input);
+  const Duration work = run_protocol(agent, input, carried_message);
   process.note_step();
   if (simulation_.meters.step_recorder && !out_.empty())
     simulation_.meters.step_recorder->note_process_input(agent, cause_of_step(input, carried_message));

@@ -80,6 +80,8 @@ void Raft::note_work(const View& view, const Input& input, std::uint64_t appende
   if (view.now <= heartbeat_due_) work_since_due_ = {};
   work_since_due_ += repeated(costs_.handling, 1 + layers_ + (view.disk ? 1 : 0)) +
                      repeated(costs_.verify, appended + is_unlogged) + repeated(costs_.sign, executed + is_unlogged);
+  if (const auto* request = message ? message->body->as<ClientRequest>() : nullptr)
+    work_since_due_ += time_for_bytes(costs_.handling_per_mb, request->bytes());
   work_since_due_ = std::min(work_since_due_, kLongestDuration);
 }
 
