@@ -170,7 +170,7 @@ PathEstimate without_latency(PathEstimate path);
 /// The bytes that a link carries in this time; the maximum if bandwidth is unlimited.
 std::uint64_t bytes_within(Bandwidth bandwidth, Duration time);
 
-/// The bytes that the socket buffers let one TCP connection carry in this time; the maximum without TCP.
+/// The bytes that one receiver takes in this time, as far as the socket buffers of TCP or its processor limit them.
 std::uint64_t bytes_on_connection(const PathEstimate& path, Duration time);
 
 /// The bytes that a typical TCP connection carries in this time at this loss rate, and at least an initial
