@@ -169,10 +169,10 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
 
   // Everybody waits for a leader's large block and then has a large one too, so blocks are no larger than a load needs.
   const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
-  PathEstimate round = peers.all_at_once();
+  PathEstimate blocks = peers.all_at_once();
   // A replica handles the blocks of all others.
-  round.receivers.handling_per_mb = repeated(peers.receivers.handling_per_mb, std::max(peers.senders.count, 2U) - 1);
-  derive_batch_bytes(options.batch_bytes, round,
+  blocks.receivers.handling_per_mb = repeated(peers.receivers.handling_per_mb, std::max(peers.senders.count, 2U) - 1);
+  derive_batch_bytes(options.batch_bytes, blocks,
                      load.open_loop ? std::max(sending({}), empty_round + growth) : sending(options));
   note_capped_batch("batch", options.batch, options.batch_bytes, load, derivation);
   if (busy && options.batch_bytes && !derivation.given("batch_bytes"))  // only whole requests fill a block
