@@ -10,10 +10,8 @@
 #include <utility>
 
 #include "core/checker.hpp"
-#include "core/component.hpp"
-#include "core/groups/group_stack.hpp"
 #include "observe/fault_timeline.hpp"
-#include "observers/ledgers/served_work.hpp"
+#include "observers/ledgers/delivery/single_transmission.hpp"
 #include "words/delivery/named_messages.hpp"
 
 namespace conclave {
@@ -51,23 +49,6 @@ class DroppedCopies {
     MessageName message;
     std::uint32_t receivers;  ///< The number of receivers that it has yet to reach.
   };
-
-  static bool transmits_once(const NetworkEstimate& estimate, const Group& group) {
-    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-    if (!protocol || !estimate.options(group.name, group.protocol)) return false;  // The stack is not known.
-
-    const auto names_messages = [](const ComponentInfo* info) {
-      return info->traits.delivery.retransmissions == Retransmissions::none && info->traits.serves == kMessagesWork;
-    };
-    // An ordering layer can ask for a missing message.
-    const auto never_repeats = [](const ComponentInfo* layer) {
-      return layer->traits.delivery.retransmissions == Retransmissions::none;
-    };
-
-    const auto layers = stack_layers(estimate, group);
-    return (names_messages(protocol) || std::ranges::any_of(layers, names_messages)) &&
-           std::ranges::all_of(layers, never_repeats);
-  }
 
   void note_departure(const Event& event) {
     const auto sender = in_transit_.find(event.agent);
