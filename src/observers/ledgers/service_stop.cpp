@@ -183,18 +183,19 @@ class ServiceHistory {
   }
 
   std::optional<ServiceStop> stop_after(const StoppingFault& fault) const {
-    UnservedWork silence, given_up;
+    UnservedWork silence, given_up, lost;
     RecentLatencies recent(completed_);
     account_.each(end_, [&](const WorkUnit& unit) {
       if (unit.state == WorkState::completed) recent.add(unit);
       // A unit that a later one has overtaken is lost or large.
       if (unit.offered < last_served_offer_ || unit.ended <= last_completion_ || !is_unserved(unit)) return;
+      if (account_.kind().has_lost(unit, end_)) return lost.add(unit, {last_completion_, end_});
       if (facts_.fault_periods && !fault.can_explain(unit)) return;
       silence.add(unit, {last_completion_, end_});
       if (fault.precedes(unit) && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
     });
 
-    const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed;
+    const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed - lost.stop.shed;
     if (silence.units() <= facts_.partly_served + kShedMargin * shed_before / completed_) return std::nullopt;
 
     // An overloaded system can work off older offers long after a fault, until the time for the later ones is up.

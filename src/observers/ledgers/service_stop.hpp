@@ -14,6 +14,7 @@
 //   - Rule 2 spares one or two requests that started and expired, because a scenario can be about that expiry.
 //   - Rules 3 and 4 ignore a unit that a later offer has overtaken, because it is lost or large. Rule 2 does
 //     so if the unit is still open.
+//   - Rules 3 and 4 ignore a unit that was lost to a downtime or cut which has ended (WorkKind::has_lost()).
 //   - Rule 3 needs a silence that is longer than the time for which older offers were still completed after the fault.
 //   - Rule 4 needs a silence of more than a second. For one or two requests, and for timeouts, it also needs a
 //     `last_fault` or a silence of a quarter of the run. A single request that has ended never suffices.

@@ -123,6 +123,13 @@ struct WorkKind {
   Standing left_out_from = Standing::byzantine;
   /// If it is set, it visits the units that the source does not list because one of their agents was down.
   std::function<void(Time end, const std::function<void(const WorkUnit&)>& visit)> lost_in_downtime{};
+  /// If it is set, it says whether an unserved unit was lost to a downtime or cut that is over at the end of the run.
+  std::function<bool(const WorkUnit&, Time end)> is_lost_to_past_fault{};
+
+  /// Such a unit waits for nothing, and does not show whether the service has resumed. Requires a run that has ended.
+  bool has_lost(const WorkUnit& unit, Time end) const {
+    return is_lost_to_past_fault && is_lost_to_past_fault(unit, end);
+  }
 };
 
 enum class WorkSpan : std::uint8_t { latency, wait, service };

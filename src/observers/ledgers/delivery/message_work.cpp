@@ -1,14 +1,18 @@
 #include "observers/ledgers/delivery/message_work.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <string>
 
+#include "observers/ledgers/delivery/single_transmission.hpp"
+#include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/served_work.hpp"
 
 namespace conclave {
 
 MessageWork::MessageWork(const RunFacts& facts)
     : roster_(facts.roster),
+      cuts_(connectivity_of(facts)),
       ledger_(facts),
       timeline_(facts),
       offers_(facts, timeline_),
@@ -17,10 +21,13 @@ MessageWork::MessageWork(const RunFacts& facts)
                               "at its first receipt; it has failed if it was given up and never received",
                 .declared = declared_period(facts, kMessagesWork),
                 .parties = WorkParties::owner_and_peer,
-                .lost_in_downtime = [this](Time end, const WorkAccount::Visit& visit) { list_lost(end, visit); }},
+                .lost_in_downtime = [this](Time end, const WorkAccount::Visit& visit) { list_lost(end, visit); },
+                .is_lost_to_past_fault = std::bind_front(&MessageWork::has_missed_receiver, this)},
                timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
-  for (const Group& group : roster_.whole().groups())
+  for (const Group& group : roster_.whole().groups()) {
     carries_.insert(carries_.end(), group.agents.count, has_layer_serving(facts.estimate, group, kMessagesWork));
+    transmits_once_.insert(transmits_once_.end(), group.agents.count, transmits_once(facts.estimate, group));
+  }
 }
 
 bool MessageWork::reads_record(const RecordType& kind) const {
@@ -64,6 +71,23 @@ bool MessageWork::is_lost_in_downtime(const MessageName& message, AgentId to, co
   const TimeWindow since{copy.submitted, end + Duration(1)};
   return !copy.received && carries_[index(message.author)] &&
          (timeline_.was_down(to, since) || timeline_.was_down(message.author, since));
+}
+
+/// True if the copy was given up or sent only once, and a downtime of its receiver or a cut overlaps its attempts. A
+/// fault that lasts until the end is no such reason, because the service has then really stopped.
+bool MessageWork::has_missed_receiver(const WorkUnit& copy, Time end) const {
+  if (copy.served() || copy.started == kNever || copy.peer == kNobody) return false;
+  const bool is_open = copy.state == WorkState::open;
+  if (is_open && !transmits_once_[index(copy.owner)]) return false;
+
+  const Time last_arrival = is_open ? copy.started + 2 * ledger_->longest_latency() : copy.ended;
+  const TimeWindow attempts{copy.started, std::min(last_arrival + Duration(1), end)};
+  if (cuts_ && cuts_->separates(copy.owner, copy.peer, instant_before(end))) return false;
+  if (timeline_.lost_inputs(copy.peer, attempts))
+    return std::ranges::none_of(timeline_.downtimes(copy.peer, attempts), [&](const Downtime& downtime) {
+      return downtime.window.overlaps(attempts) && downtime.window.until > end;
+    });
+  return cuts_ && cuts_->separates(copy.owner, copy.peer, attempts);
 }
 
 void MessageWork::list_lost(Time end, const WorkAccount::Visit& visit) const {

@@ -15,6 +15,8 @@
 
 namespace conclave {
 
+class Connectivity;
+
 class MessageWork final : public Observer {
  public:
   using Copy = MessageLedger::Copy;
@@ -56,15 +58,18 @@ class MessageWork final : public Observer {
   };
 
   bool is_lost_in_downtime(const MessageName& message, AgentId to, const Copy& copy, Time end) const;
+  bool has_missed_receiver(const WorkUnit& copy, Time end) const;
   void list_lost(Time end, const WorkAccount::Visit& visit) const;
   void list_units(Time end, const WorkAccount::Visit& visit) const;
   ListingSize list_from_book(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
+  const Connectivity* cuts_;  ///< It is null if the driver records no faults.
   WorkView<MessageLedger> ledger_;
   FaultTimeline timeline_;
   MessageOffers offers_;
   std::vector<bool> carries_;  ///< True for each agent whose copies are the messages of another family.
+  std::vector<bool> transmits_once_;  ///< True for each agent whose stack never retransmits a copy.
   /// An end at which no copy is unsubmitted. The results list the units many times, and finding that out visits every
   /// request. Each event resets it.
   mutable std::optional<Time> all_submitted_at_;

@@ -70,7 +70,8 @@ std::optional<UnservedWork> find_unserved_work(const OwedService& owed, std::spa
   const FaultTimeline& faults = all.faults();
   const AgentExcuses withholding(faults.roster(), Standing::withholding);
   const bool do_others_wait = lacks_copy_between_others(all, withholding, end);
-  const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
+  const WorkKind kind{.name = {}, .definition = {}, .is_lost_to_past_fault = all.kind().is_lost_to_past_fault};
+  const WorkAccount account(kind, faults, [&](Time at, const WorkAccount::Visit& visit) {
     all.owed().each_listed(at, [&](const WorkUnit& unit) {
       // A silent sequencer still receives everything, which is no service to the agents that wait.
       if (do_others_wait && unit.served() && withholding.for_event(unit.peer, unit.ended).is_permanent) return;

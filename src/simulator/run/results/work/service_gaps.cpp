@@ -82,11 +82,11 @@ struct UnitExtremes {
 /// Tells lost work from an outage. Both leave units waiting after the last completion. Such a unit waits only until
 /// one that was offered with it or later completes. The others wait until the end, unless most of these units were
 /// overtaken by far, by more than the worst latency. The system was then still serving, and the others were only
-/// offered too late to be overtaken, so they wait until the last offer.
+/// offered too late to be overtaken, so they wait until the last offer. So do those that a past fault has lost.
 class LostUnitWaits {
  public:
   LostUnitWaits(const WorkAccount& account, const UnitExtremes& extremes, Time end)
-      : end_(end), last_completion_(extremes.last_completion) {
+      : kind_(account.kind()), end_(end), last_offer_(extremes.last_offer), last_completion_(extremes.last_completion) {
     if (!extremes.is_any_undone) return;
 
     std::uint64_t left = 0, lost = 0;
@@ -105,7 +105,8 @@ class LostUnitWaits {
 
   /// Returns until when a unit of the account counts as waiting.
   Time until(const WorkUnit& unit) const {
-    const Time ended = std::min(unit.ended, end_);
+    const bool is_lost = unit.state == WorkState::open && kind_.has_lost(unit, end_);
+    const Time ended = std::min(is_lost ? std::max(last_offer_, last_completion_) : unit.ended, end_);
     if (waits_.empty() || unit.ended <= last_completion_) return ended;
     return std::min(ended, std::ranges::lower_bound(waits_, turn_of(unit), {}, &Wait::turn)->until);
   }
@@ -131,7 +132,9 @@ class LostUnitWaits {
       waits_[i - 1].until = std::min(waits_[i - 1].until, waits_[i].until);
   }
 
+  const WorkKind& kind_;
   Time end_;
+  Time last_offer_;
   Time last_completion_;
   std::vector<Wait> waits_;  ///< The units that outlast the last completion, sorted by their turns.
 };
