@@ -8,7 +8,8 @@
 // A live member must not stay outside the tree for longer than `outside`, unless the root has decided so: it has no
 // role for the member, or has dismissed it. The time does not run while the member is cut off from the root.
 //
-// Only a root gives out places, so neither time runs while too few electors are up to elect one.
+// Only a root gives out places, so neither time runs while too few electors are up to elect one. An elector that was
+// down may not know the organisation, and designs a new one only for a job. Until then, the former tree is the evidence.
 //
 // A Byzantine root's claim to have an organisation counts only if a truthful member has taken a place in it.
 
@@ -33,9 +34,9 @@
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/fault_recorder.hpp"
 #include "observers/ledgers/hierarchy/electorate.hpp"
-#include "observers/ledgers/hierarchy/policies.hpp"
 #include "observers/ledgers/run_context.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 namespace {
@@ -76,7 +77,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     return FaultTimeline::reads_record(kind) ||
            is_kind_among<StructureDesigned, StructureReady, ProfileDeclared, PlaceLeft, MemberJoined,
                          AssignmentCertified, RoleAssigned, MemberDeclined, MemberAccused, Reorganised, AbilityObserved,
-                         LeaderElected, JobSubmitted>(kind);
+                         LeaderElected, JobSubmitted, JobAccepted, JobStopped>(kind);
   }
 
   void observe(const Event& event) override {
@@ -93,6 +94,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     // Whoever has designed it: honest managers are held to what they were told.
     if (const auto* designed = event.record->as<StructureDesigned>()) span_ = std::max(span_, designed->span);
     note_membership(event);
+    dispatch<JobAccepted, JobStopped>(*event.record, [&](const auto& ended) { open_jobs_.erase(ended.job); });
     if (const auto* ready = event.record->as<StructureReady>(); ready && ready->members > 0) on_ready(event, *ready);
     if (is_unreliable(event.agent)) return;
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
@@ -131,13 +133,14 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     for (const auto& [agent, place] : places_) {
       if (!takes_part(agent, end.at)) continue;
       inside += !outside_.contains(agent);
-      if (outside_.contains(agent) && (root_awaits_job(end.at) || is_spare(agent))) continue;
+      if (outside_.contains(agent) && (root_awaits_job(end.at) || is_dissolved() || unwanted_.contains(agent))) continue;
       if (const std::string problem = judge(agent, place, end.at); !problem.empty() && !is_just_back(agent, end.at))
         return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
     }
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
+    if (is_dissolved()) return {true, "the root has lost the organisation, and no job needs a new one", places_.size()};
     return {.detail = fmt::format("{} in one tree, at most {} each", counted(inside, "member"),
                                   counted(most_reports_, "subordinate")),
             .judged = places_.size()};
@@ -156,7 +159,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   CaseCounts cases(Time end) const {
     CaseCounts counts;
     for (const auto& [agent, place] : places_) {
-      const bool is_owed_place = takes_part(agent, end) && repairable_since_ != kNever && !unwanted_.contains(agent);
+      const bool is_owed_place = takes_part(agent, end) && repairable_since_ != kNever && !is_dissolved() && !unwanted_.contains(agent);
       (has_live_superiors(agent, end) ? counts.held : is_owed_place ? counts.undecided : counts.excused)++;
     }
     for (const auto& [agent, outside] : outside_)
@@ -168,18 +171,34 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   /// cases() does.
   CaseCounts final_cases(Time end) const {
     CaseCounts counts = cases(end);
-    if (counts.held > 0 || !last_tree_ || !in_time(last_tree_->until, end)) return counts;
+    if (counts.held > 0 || !last_tree_ || !(is_dissolved() || in_time(last_tree_->until, end))) return counts;
 
-    // Without a majority of electors, no member is owed a place. The tree then counts only if the loss is so recent
-    // that no member can have missed a heartbeat of the default period.
-    constexpr Duration kUnnoticedLoss = std::chrono::milliseconds(100);
-    const bool is_recent = repairable_since_ == kNever && last_tree_->until + kUnnoticedLoss > end;
-    counts.held = std::min(last_tree_->members, counts.undecided + (is_recent ? counts.excused : 0));
+    counts.held = std::min(last_tree_->members, counts.undecided + (counts_without_root(end) ? counts.excused : 0));
     const std::uint64_t undecided = std::min(counts.held, counts.undecided);
     counts.undecided -= undecided;
     counts.excused -= counts.held - undecided;
     return counts;
   }
+
+  /// True if the former tree is evidence although no member is owed a place. Requires such a tree.
+  bool counts_without_root(Time end) const {
+    if (repairable_since_ != kNever) return is_dissolved();
+    if (will_electors_return(end)) return is_dissolved() || last_tree_->until + orphaned_ > end;
+
+    // A lasting loss of the electors must be so recent that no member can have missed a heartbeat of the default period.
+    constexpr Duration kUnnoticedLoss = std::chrono::milliseconds(100);
+    return last_tree_->until + kUnnoticedLoss > end;
+  }
+
+  /// True if enough electors are up, or are only in one of the downtimes of churn.
+  bool will_electors_return(Time end) const {
+    const std::optional<Electorate> electors = Electorate::of(roster_.group_of(root_), estimate_);
+    const auto up_from = [&](AgentId elector) { return faults_.is_down_for_good(elector, end) ? kNever : end; };
+    return electors && electors->enough_from(up_from) != kNever;
+  }
+
+  /// True if a fault has taken the organisation from the root, and no job is there for which it could design one.
+  bool is_dissolved() const { return has_root_forgotten_ && open_jobs_.empty(); }
 
   void on_down(const Event& event) {
     if (event.agent == root_) note_last_tree(event.time);
@@ -195,7 +214,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
       if (!judge_outside(agent, outside, before).empty()) outside.missed = place_due(agent, outside, before);
   }
 
-  /// Requires that the root goes down at this time.
+  /// Requires that the root goes down or gives up its place at this time.
   void note_last_tree(Time now) {
     std::uint64_t members = 0;
     for (const auto& [agent, place] : places_) members += has_live_superiors(agent, now - Duration(1));
@@ -207,11 +226,6 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   bool root_awaits_job(Time end) const {
     return elected_since_job_ != kNobody && outside_.contains(elected_since_job_) &&
            takes_part(elected_since_job_, end);
-  }
-
-  /// A member that returns after its removal can become a spare, and is then not judged by its former place.
-  bool is_spare(AgentId member) const {
-    return unwanted_.contains(member) && keeps_spares(estimate_, roster_.group_of(member));
   }
 
   /// Nothing is known of the places above a Byzantine manager.
@@ -305,10 +319,15 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
         *event.record,
         Overload{
             [&](const ProfileDeclared&) { outside_[event.agent] = {event}; },
-            [&](const PlaceLeft&) { outside_.try_emplace(event.agent, Outside{event}); },
+            [&](const PlaceLeft&) {
+              if (event.agent == root_) note_last_tree(event.time);
+              outside_.try_emplace(event.agent, Outside{event});
+            },
             [&](const MemberJoined& joined) {
               outside_.erase(event.agent);
-              if (joined.manager == kNobody) truthful_root_ = !is_unreliable(event.agent);
+              if (joined.manager != kNobody) return;
+              truthful_root_ = !is_unreliable(event.agent);
+              has_root_forgotten_ = false;
             },
             [&](const AssignmentCertified& offer) { unwanted_.insert(offer.agents.begin(), offer.agents.end()); },
             [&](const RoleAssigned& role) { unwanted_.erase(role.holder); },
@@ -318,8 +337,16 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
               if (is_dismissal(change)) unwanted_.insert(change.about);
             },
             [&](const AbilityObserved& seen) { unwanted_.insert(seen.agent); },
-            [&](const LeaderElected&) { elected_since_job_ = event.agent; },
-            [&](const JobSubmitted&) { last_job_ = event.time, elected_since_job_ = kNobody; },
+            [&](const LeaderElected&) {
+              elected_since_job_ = event.agent;
+              has_root_forgotten_ = has_root_forgotten_ || faults_.lost_inputs(event.agent, {kStartOfRun, event.time});
+            },
+            [&](const JobSubmitted& submitted) {
+              open_jobs_.insert(submitted.job);
+              last_job_ = event.time;
+              elected_since_job_ = kNobody;
+              has_root_forgotten_ = false;
+            },
         });
   }
 
@@ -506,6 +533,9 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   std::map<AgentId, Time> last_cuts_;  ///< When a cut last dropped a message from or to each agent.
   Time last_job_;
   AgentId elected_since_job_ = kNobody;
+  std::set<std::uint64_t> open_jobs_;
+  /// An elector that had been down has won since the last job, and no root has taken its place since then.
+  bool has_root_forgotten_ = false;
   mutable Time repairable_since_;  ///< the network has healed and a root can be elected; set before each judgement
   bool truthful_root_ = true;
   std::uint32_t span_ = 0;
@@ -516,7 +546,7 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   AgentId root_ = kNobody;
   Time root_since_{};
   Time last_down_ = kNever;              ///< When an agent last went down.
-  std::optional<FormerTree> last_tree_;  ///< The tree that stood when a root last went down.
+  std::optional<FormerTree> last_tree_;  ///< The tree that stood when a root last went down or stepped down.
   Violation violation_;
   Subscription demand_;
 };
@@ -527,9 +557,9 @@ const bool registered = CheckerCatalog::add<Tree>(
      .summary = "all live members form one tree within its span, and orphans get a new manager",
      .about = "A case is a member at the end of the run. It is evidence if it and all its superiors are up, or were "
               "so before a crash of the root whose orphans still have time. Members "
-              "that were dismissed, or for which the root has no role, are excused. A new root that knows no "
-              "organisation builds one only for the next job, so the check is untested if the run ends before that "
-              "job. Under a Byzantine root, the places that other members take from it are judged. "
+              "that were dismissed, or for which the root has no role, are excused. If a new root has lost the "
+              "organisation while it was down, it builds one only for a job, and the former tree is the evidence until "
+              "then. Under a Byzantine root, the places that other members take from it are judged. "
               "A member's deadlines start again if it was down or cut off from the root, or if too few electors were "
               "up. This also applies to a deposed root.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
