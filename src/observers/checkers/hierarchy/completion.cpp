@@ -6,6 +6,9 @@
 // bound follows the size of the job, and counts from the end of the jobs before it. It leaves out the time in which
 // members wait for models (call_time.hpp), but not for ever: a stuck job fails although later jobs keep calling.
 //
+// The default bound starts again when a crash or an outage destroys a running execution of the job. The number of
+// attempts is then up to chance, so only a task that has lost kLostExecutionsMost executions earns no more time.
+//
 // A job may also take twice its first prediction, which knows its roles, memory and data. Later predictions do not
 // count, or a hierarchy that degrades would extend its own deadline. If the members predict nothing, the time of all
 // tasks in turn takes the place of a prediction. No prediction knows the contractors of members that sell their tasks,
@@ -55,6 +58,7 @@
 #include "observers/ledgers/hierarchy/job_work.hpp"
 #include "observers/ledgers/hierarchy/pool_ledger.hpp"
 #include "observers/ledgers/run_context.hpp"
+#include "observers/ledgers/running_executions.hpp"
 #include "observers/ledgers/staged_healing.hpp"
 #include "observers/ledgers/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
@@ -235,7 +239,8 @@ class Completion final : public Checker, public EndDemand {
                   "time in which a job must end. By default 60s, or 4 times the sum of the job's predicted lower bound "
                   "and its unplanned work if that is more, without the time in which it waits for other jobs or "
                   "members wait for models. It is at least twice the job's first predicted makespan or, if the members "
-                  "predict nothing, twice the time of all its tasks in turn. With `elastic`, `start_up` is added",
+                  "predict nothing, twice the time of all its tasks in turn. With `elastic`, `start_up` is added. "
+                  "The default starts again if a crash or outage destroys an execution, up to 100 times for each task",
                   {.least = std::chrono::nanoseconds(1)})
               .add("failed_most", &Options::failed_most,
                    "maximum number of failed tasks in a job; unlimited by default");
@@ -258,7 +263,7 @@ class Completion final : public Checker, public EndDemand {
 
   EventKinds interests() const override { return work_->interests(); }
   bool reads_record(const RecordType& kind) const override {
-    return work_.reads_record(kind) || CallTime::reads_record(kind) ||
+    return work_.reads_record(kind) || FaultTimeline::reads_record(kind) || CallTime::reads_record(kind) ||
            (!sellers_.empty() && OverlongContracts::reads_record(kind)) ||
            is_kind_among<TaskStarted, TaskResumed, TaskFinished, TaskPreempted, TaskStopped, TaskCreated, TaskSettled,
                          JobSubmitted, JobStarted, JobFinished, JobAccepted, JobStopped, PerformancePredicted,
@@ -271,6 +276,7 @@ class Completion final : public Checker, public EndDemand {
     if (event.kind == EventKind::requested) return;
     calls_.observe(event);
     abandoned_.follow_faults(event);
+    if (!within_) follow_lost_executions(event);
     if (event.kind == EventKind::emitted && !within_) follow_tasks(event);
     if (event.kind == EventKind::emitted && !within_) follow_predictors(event);
     if (event.kind != EventKind::emitted || AgentExcuses(roster_).for_event(event.agent).is_permanent || violation_)
@@ -394,6 +400,8 @@ class Completion final : public Checker, public EndDemand {
   static constexpr Duration kWithinLeast = std::chrono::seconds(60);
   /// Graham's bound for list scheduling is 2. The rest is for data, abilities and recovery.
   static constexpr std::uint64_t kGrahamFactor = 2, kDemandFactor = 4;
+  /// A task that survives one attempt in ten needs more with a probability of 0.003%.
+  static constexpr std::uint32_t kLostExecutionsMost = 100;
 
   struct Job {
     EventPlace since;
@@ -407,6 +415,8 @@ class Completion final : public Checker, public EndDemand {
     std::map<std::uint32_t, Time> running{};  ///< by task: since when
     Duration longest_run{};                   ///< of the tasks that run no more
     Duration serial_time{};                   ///< see JobSubmitted
+    Time restarted{};                         ///< When a lost execution last started its default bound again.
+    std::map<std::uint32_t, std::uint32_t> lost_executions{};  ///< Their number for each task.
 
     void stop(std::uint32_t task, Time now) {
       if (const auto start = running.extract(task)) longest_run = std::max(longest_run, now - start.mapped());
@@ -480,6 +490,24 @@ class Completion final : public Checker, public EndDemand {
     });
   }
 
+  /// A loss after the deadline excuses nothing.
+  void follow_lost_executions(const Event& event) {
+    follow_job_executions(event, executions_);
+    for (const RunningExecutions::Task& lost : executions_.apply_fault(event)) {
+      const auto known = jobs_.find(lost.owner);
+      if (known == jobs_.end() || known->second.accepted) continue;
+      Job& job = known->second;
+      if (deadline(known->first, job, event.time) < event.time) continue;
+
+      const auto task = static_cast<std::uint32_t>(lost.number);
+      job.stop(task, event.time);
+      if (++job.lost_executions[task] <= kLostExecutionsMost) job.restarted = event.time;
+    }
+  }
+
+  /// The time from which the job's bound counts.
+  Time start_of_bound(const Job& job) const { return std::max({job.since.time, job.restarted, healing_.time()}); }
+
   void check_backlog(Time end) {
     work_->each_unsubmitted(end, [&](const WorkUnit& job) {
       if (AgentExcuses(roster_).for_work(job.owner, {job.offered, job.offered}).is_permanent) return;
@@ -503,7 +531,7 @@ class Completion final : public Checker, public EndDemand {
     Time turn = ended_until_;
     for (std::size_t i = first_open_; i < job.position; i++) {
       const Job& older = *submitted_[i];
-      const Time since = std::max(older.since.time, healing_.time());
+      const Time since = start_of_bound(older);
       const Time due = std::max(std::max(turn, since) + older.allowed_in_turn(), since + older.allowed());
       turn = older.ended != kNever ? std::max(turn, older.ended) : std::min(kFarFuture, due);
     }
@@ -513,7 +541,7 @@ class Completion final : public Checker, public EndDemand {
   /// Later jobs may overtake, and count with their sizes until they end. Those that are submitted long after this job's
   /// last progress excuse nothing, so a stuck job fails although the stream goes on.
   Duration wait_for_jobs(const Job& job, Time now) const {
-    const Time since = std::max(job.since.time, healing_.time()), turn = std::max(since, turn_of(job));
+    const Time since = start_of_bound(job), turn = std::max(since, turn_of(job));
     if (job.has_stalled(now)) return turn - since;
     const Time horizon = std::max(turn, job.progressed) + job.allowed_in_turn();
     Duration overtaking{}, longest{};  // predictions include each other, so they are not added
@@ -535,7 +563,7 @@ class Completion final : public Checker, public EndDemand {
   /// kNever if the owner is still down, or has lost the job with its state. Exact only if it is not after `now`.
   Time deadline(std::uint64_t id, const Job& job, Time now) const {
     const auto due = [&](Duration within) {
-      return work_deadline(work_->job(id), within, healing_.time(), work_->timeline());
+      return work_deadline(work_->job(id), within, std::max(healing_.time(), job.restarted), work_->timeline());
     };
     if (within_) return due(*within_);
     const Duration alone = job.allowed() + wait_for_models(id, job, now) + start_up_;
@@ -647,6 +675,7 @@ class Completion final : public Checker, public EndDemand {
   WorkView<JobWork> work_;
   DeadlineTally tally_;
   BusyWorkers workers_{work_->timeline()};
+  RunningExecutions executions_;
   CallTime calls_;
   mutable StagedHealing healing_;  ///< Queries advance it too, because a fault can begin without an event.
   const std::optional<Duration> within_;

@@ -4,8 +4,19 @@
 
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/stop_events.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
+
+void follow_job_executions(const Event& event, RunningExecutions& executions) {
+  if (event.kind != EventKind::emitted) return;
+  dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto& task) {
+    executions.begin(event.agent, {task.job, task.task});
+  });
+  dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto& task) {
+    executions.end(event.agent, {task.job, task.task});
+  });
+}
 
 JobWork::JobWork(const RunFacts& facts)
     : roster_(facts.roster),

@@ -6,10 +6,14 @@
 
 #include "observers/ledgers/models/unfunded_tasks.hpp"
 #include "observers/ledgers/offer_log.hpp"
+#include "observers/ledgers/running_executions.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_account.hpp"
 
 namespace conclave {
+
+/// Passes on the event if it begins or ends an execution of a job's task. The job is the task's owner.
+void follow_job_executions(const Event& event, RunningExecutions& executions);
 
 class JobWork final : public Observer {
  public:
