@@ -69,6 +69,8 @@ struct WorkUnit {
   bool stalled_before_excuse = false;
   /// The event that ended it, at which its critical path begins. Without it, a StageTracker must keep the ends.
   EventPlace end_event{};
+  bool is_executing = false;     ///< It is open, and a live worker is executing it or a task of its job.
+  Duration predicted_latency{};  ///< The latency that its system has first predicted, or 0.
 
   /// True if the system has done all that it owes for this unit.
   bool served() const { return state == WorkState::completed || answered; }

@@ -18,18 +18,15 @@ AuctionTaskWork::AuctionTaskWork(const RunFacts& facts)
                 .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
                               "auctioneer closes it",
                 .declared = declared_period(facts, kAuctionedWork)},
-               faults_, [this](Time end, const WorkAccount::Visit& visit) {
-                 for (const auto& [name, task] : tasks_) visit(task);
-                 each_uncalled(end, visit);
-               }) {}
+               faults_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
 
 bool AuctionTaskWork::reads_record(const RecordType& kind) const {
-  return FaultTimeline::reads_record(kind) ||
+  return FaultTimeline::reads_record(kind) || is_kind_among<TaskBegun, TaskLeft>(kind) ||
          is_kind_among<AuctionOpened, TaskPutOff, TaskClosed, ConversationBegan, CallEnded, ConversationEnded>(kind);
 }
 
 void AuctionTaskWork::observe(const Event& event) {
-  faults_.observe(event);
+  if (faults_.observe(event)) executions_.apply_fault(event);
   if (auctioneers_.contains(event.agent)) {
     // The size of lots needs only the first request.
     if (event.kind != EventKind::requested || !offered_.workloads().contains(event.agent)) offered_.observe(event);
@@ -45,6 +42,10 @@ void AuctionTaskWork::observe(const Event& event) {
     }
   } else if (const auto* later = event.record->as<TaskPutOff>()) {
     on_called(event, later->task);
+  } else if (const auto* begun = event.record->as<TaskBegun>()) {
+    executions_.begin(event.agent, {index(begun->auctioneer), begun->task});
+  } else if (const auto* left = event.record->as<TaskLeft>()) {
+    executions_.end(event.agent, {index(left->auctioneer), left->task});
   } else if (const auto* closed = event.record->as<TaskClosed>()) {
     WorkUnit& unit = on_called(event, closed->task);
     unit.end(event.time, closed->done);
@@ -68,6 +69,20 @@ WorkUnit& AuctionTaskWork::on_called(const Event& event, std::uint64_t task) {
   unit.offered = offers_.offered(event.agent, request);
   served_.add(event.agent, request);
   return unit;
+}
+
+void AuctionTaskWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+  const auto executing = executions_.advancing(faults_, end);
+  for (const auto& [name, task] : tasks_) {
+    if (task.state == WorkState::open && executing.contains({index(name.first), name.second})) {
+      WorkUnit running = task;
+      running.is_executing = true;
+      visit(running);
+    } else {
+      visit(task);
+    }
+  }
+  each_uncalled(end, visit);
 }
 
 void AuctionTaskWork::each_uncalled(Time end, const WorkAccount::Visit& visit) const {

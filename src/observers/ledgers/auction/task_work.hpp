@@ -8,6 +8,7 @@
 #include "observers/ledgers/auction/offered_tasks.hpp"
 #include "observers/ledgers/models/unfunded_tasks.hpp"
 #include "observers/ledgers/offer_log.hpp"
+#include "observers/ledgers/running_executions.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_account.hpp"
 
@@ -35,6 +36,7 @@ class AuctionTaskWork final : public Observer {
 
  private:
   WorkUnit& on_called(const Event& event, std::uint64_t task);
+  void list_units(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
   const ServingAgents auctioneers_;
@@ -44,6 +46,7 @@ class AuctionTaskWork final : public Observer {
   ServedRequests served_;
   UnfundedTasks unfunded_{roster_};
   std::map<Key, TaskKey> call_keys_;  ///< The key of each open task that calls models.
+  RunningExecutions executions_;
   std::map<Key, WorkUnit> tasks_;
   WorkAccount account_;
 };

@@ -27,21 +27,20 @@ JobWork::JobWork(const RunFacts& facts)
                 .definition = "a job, started with its first task and ended when the owner has the report; "
                               "it has failed if one of its tasks has",
                 .declared = declared_period(facts, kJobsWork)},
-               faults_, [this](Time end, const WorkAccount::Visit& visit) {
-                 for (const auto& [id, unit] : jobs_) visit(unit);
-                 each_unsubmitted(end, visit);
-               }) {}
+               faults_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
 
 bool JobWork::reads_record(const RecordType& kind) const {
   return FaultTimeline::reads_record(kind) || UnfundedTasks::reads_record(kind) ||
-         is_kind_among<JobSubmitted, TaskStarted, JobAccepted, JobStopped>(kind);
+         is_kind_among<JobSubmitted, TaskStarted, JobAccepted, JobStopped, PerformancePredicted>(kind) ||
+         is_kind_among<TaskResumed, TaskFinished, TaskPreempted, TaskStopped>(kind);
 }
 
 void JobWork::observe(const Event& event) {
-  faults_.observe(event);
+  if (faults_.observe(event)) executions_.apply_fault(event);
   if (owners_.contains(event.agent)) offers_.observe(event);
   if (event.kind != EventKind::emitted) return;
   unfunded_.observe(event);
+  follow_job_executions(event, executions_);
 
   if (const auto* submitted = event.record->as<JobSubmitted>()) {
     const std::uint64_t request = submitted->job & UINT32_MAX;
@@ -56,6 +55,10 @@ void JobWork::observe(const Event& event) {
     const auto known = jobs_.find(task->job);
     if (known != jobs_.end() && known->second.state == WorkState::open)
       known->second.started = std::min(known->second.started, event.time);
+  } else if (const auto* predicted = event.record->as<PerformancePredicted>()) {
+    const auto known = jobs_.find(predicted->job);
+    if (known != jobs_.end() && known->second.predicted_latency == Duration::zero())
+      known->second.predicted_latency = event.time - known->second.offered + predicted->makespan;
   } else if (const auto* accepted = event.record->as<JobAccepted>()) {
     const auto known = jobs_.find(accepted->job);
     if (known == jobs_.end() || known->second.state != WorkState::open) return;
@@ -70,6 +73,26 @@ void JobWork::observe(const Event& event) {
                           : stopped->reason == JobStopped::kRefused ? WorkState::refused
                                                                     : WorkState::cancelled;
   }
+}
+
+std::set<std::uint64_t> JobWork::executing_jobs(Time end) const {
+  std::set<std::uint64_t> jobs;
+  for (const RunningExecutions::Task& task : executions_.advancing(faults_, end)) jobs.insert(task.owner);
+  return jobs;
+}
+
+void JobWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+  const std::set<std::uint64_t> executing = executing_jobs(end);
+  for (const auto& [id, unit] : jobs_) {
+    if (unit.state == WorkState::open && executing.contains(id)) {
+      WorkUnit running = unit;
+      running.is_executing = true;
+      visit(running);
+    } else {
+      visit(unit);
+    }
+  }
+  each_unsubmitted(end, visit);
 }
 
 void JobWork::each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {

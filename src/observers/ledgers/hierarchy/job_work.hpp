@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 
 #include "observers/ledgers/models/unfunded_tasks.hpp"
 #include "observers/ledgers/offer_log.hpp"
@@ -27,16 +28,21 @@ class JobWork final : public Observer {
   const FaultTimeline& timeline() const { return faults_; }
   /// Requires the id of a job that was submitted.
   const WorkUnit& job(std::uint64_t id) const { return jobs_.at(id); }
+  /// The ids of the jobs of which a live worker is executing a task.
+  std::set<std::uint64_t> executing_jobs(Time end) const;
   /// The jobs that were offered to an honest owner and never submitted.
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const;
 
  private:
+  void list_units(Time end, const WorkAccount::Visit& visit) const;
+
   const Roster& roster_;
   const ServingAgents owners_;
   FaultTimeline faults_;
   OfferLog offers_;
   ServedRequests served_;
   UnfundedTasks unfunded_{roster_};
+  RunningExecutions executions_;
   std::map<std::uint64_t, WorkUnit> jobs_;
   WorkAccount account_;
 };

@@ -259,6 +259,7 @@ std::uint64_t JobProgress::job_size(const Group& group) const {
 }
 
 void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
+  const std::set<std::uint64_t> executing = work_->executing_jobs(end);
   for (const auto& [id, job] : jobs_) {
     const WorkUnit& whole = work_->job(id);
     for (const Task& task : job.tasks)
@@ -269,7 +270,9 @@ void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
              .offered = task.created == kNever ? whole.offered : task.created,
              .started = task.started,
              .ended = task.settled,
-             .state = task.state});
+             .state = task.state,
+             .is_executing = task.state == WorkState::open && executing.contains(id),
+             .predicted_latency = whole.predicted_latency});
   }
 
   work_->each_unsubmitted(end, [&](WorkUnit tasks) {
