@@ -29,6 +29,3 @@ heal_at: 2s
 stop_at: 50s
 # A slow member needs up to 50 ms for each of its 560 inputs, and duplicates add up to half, which makes 42 s.
 checks: [{ reliable_broadcast: { within: 45s } }]
-# Nothing is sent again, so a member that is down throughout the workload and then returns leaves every broadcast open.
-# The check then still judges the others.
-expect: { checks: { reliable_broadcast: pass } }

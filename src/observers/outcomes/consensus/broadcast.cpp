@@ -1,6 +1,7 @@
 // What a run reports of its reliable broadcasts: how many were begun, how many everyone honest has delivered, and how
 // long that took, from the offer to an honest origin to its last delivery. An agent with a crash behaviour, or
-// whose host stays off, is excused from the broadcasts during which it was down.
+// whose host stays off, is excused from the broadcasts during which it was down. So is one that returns, unless a layer
+// retransmits what it has missed.
 
 #include <fmt/format.h>
 
@@ -11,6 +12,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/results/run_cause.hpp"
@@ -38,7 +40,10 @@ class BroadcastOutcome final : public Outcome {
                                 "agent has delivered it or is excused",
                   .declared = declared_period(facts, kBroadcastsWork),
                   .parties = WorkParties::owner},
-                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
+                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
+    for (const Group& group : roster_.groups())
+      if (layer_with(facts.estimate, group, StackRole::reliability)) retransmitting_groups_.insert(group.agents.first);
+  }
 
   EventKinds interests() const override { return OfferLog::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
@@ -85,6 +90,8 @@ class BroadcastOutcome final : public Outcome {
     SummaryFigures figures;
     figures.add(
         fmt::format("{} of {} delivered by all honest agents", complete(), counted(broadcasts_.size(), "broadcast")));
+    if (const std::size_t missed = complete_without_returned(); missed > 0)
+      figures.add(fmt::format("{} of them never reached an agent that was down at the time", missed));
     if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
       figures.add(
           fmt::format("latency to the last delivery {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
@@ -166,7 +173,27 @@ class BroadcastOutcome final : public Outcome {
   /// True if the agent should deliver the broadcast and has not.
   bool lacks(AgentId id, const Broadcast& broadcast) const {
     if (roster_.is_attacker(id) || broadcast.delivered.contains(roster_.group_of(id).agents.rank(id))) return false;
+    if (has_missed(id, broadcast)) return false;
     return (roster_.honest(id) && !stays_off(id)) || !crashed_during(id, {broadcast.begun(), kNever});
+  }
+
+  /// True if the agent was down while the others exchanged the broadcast's messages, and none will be sent again.
+  bool has_missed(AgentId id, const Broadcast& broadcast) const {
+    return broadcast.delivered.count() > 0 && crashed_during(id, {broadcast.begun(), broadcast.last + Duration(1)}) &&
+           !retransmitting_groups_.contains(roster_.group_of(id).agents.first);
+  }
+
+  /// The number of broadcasts that are complete although an agent has missed them and has returned.
+  std::size_t complete_without_returned() const {
+    return static_cast<std::size_t>(std::ranges::count_if(broadcasts_, [&](const auto& entry) {
+      const Broadcast& broadcast = entry.second;
+      if (!is_complete(broadcast)) return false;
+      const AgentRange group = roster_.group_of(broadcast.by).agents;
+      return std::any_of(group.begin(), group.end(), [&](AgentId id) {
+        return !broadcast.delivered.contains(group.rank(id)) && !roster_.is_attacker(id) && !stays_off(id) &&
+               has_missed(id, broadcast);
+      });
+    }));
   }
 
   bool is_complete(const Broadcast& broadcast) const {
@@ -184,6 +211,7 @@ class BroadcastOutcome final : public Outcome {
   WorkView<BroadcastOffers> offers_;
   const FaultTimeline& timeline_;
   std::map<std::pair<AgentId, std::uint64_t>, Broadcast> broadcasts_;
+  std::set<AgentId> retransmitting_groups_;  ///< The first agent of each group with a reliable layer.
   std::uint64_t deliveries_ = 0;
   std::uint64_t refused_ = 0;
   WorkAccount account_;
