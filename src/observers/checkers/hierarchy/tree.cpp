@@ -9,7 +9,8 @@
 // role for the member, or has dismissed it. The time does not run while the member is cut off from the root.
 //
 // Only a root gives out places, so neither time runs while too few electors are up to elect one. An elector that was
-// down may not know the organisation, and designs a new one only for a job. Until then, the former tree is the evidence.
+// down may not know the organisation, and designs a new one only for a job. Until then, the former tree is the
+// evidence.
 //
 // A Byzantine root's claim to have an organisation counts only if a truthful member has taken a place in it.
 
@@ -133,14 +134,16 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     for (const auto& [agent, place] : places_) {
       if (!takes_part(agent, end.at)) continue;
       inside += !outside_.contains(agent);
-      if (outside_.contains(agent) && (root_awaits_job(end.at) || is_dissolved() || unwanted_.contains(agent))) continue;
+      if (outside_.contains(agent) && (root_awaits_job(end.at) || is_dissolved() || unwanted_.contains(agent)))
+        continue;
       if (const std::string problem = judge(agent, place, end.at); !problem.empty() && !is_just_back(agent, end.at))
         return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
     }
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
-    if (is_dissolved()) return {true, "the root has lost the organisation, and no job needs a new one", places_.size()};
+    if (inside == 0 && is_dissolved())
+      return {true, "the root has lost the organisation, and no job needs a new one", places_.size()};
     return {.detail = fmt::format("{} in one tree, at most {} each", counted(inside, "member"),
                                   counted(most_reports_, "subordinate")),
             .judged = places_.size()};
@@ -159,7 +162,8 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
   CaseCounts cases(Time end) const {
     CaseCounts counts;
     for (const auto& [agent, place] : places_) {
-      const bool is_owed_place = takes_part(agent, end) && repairable_since_ != kNever && !is_dissolved() && !unwanted_.contains(agent);
+      const bool is_owed_place =
+          takes_part(agent, end) && repairable_since_ != kNever && !is_dissolved() && !unwanted_.contains(agent);
       (has_live_superiors(agent, end) ? counts.held : is_owed_place ? counts.undecided : counts.excused)++;
     }
     for (const auto& [agent, outside] : outside_)
@@ -185,7 +189,8 @@ class Tree final : public Checker, public TcpStalls, public EndDemand {
     if (repairable_since_ != kNever) return is_dissolved();
     if (will_electors_return(end)) return is_dissolved() || last_tree_->until + orphaned_ > end;
 
-    // A lasting loss of the electors must be so recent that no member can have missed a heartbeat of the default period.
+    // A lasting loss of the electors must be so recent that no member can have missed a heartbeat of the default
+    // period.
     constexpr Duration kUnnoticedLoss = std::chrono::milliseconds(100);
     return last_tree_->until + kUnnoticedLoss > end;
   }

@@ -68,7 +68,7 @@ class MessageWork final : public Observer {
   WorkView<MessageLedger> ledger_;
   FaultTimeline timeline_;
   MessageOffers offers_;
-  std::vector<bool> carries_;  ///< True for each agent whose copies are the messages of another family.
+  std::vector<bool> carries_;         ///< True for each agent whose copies are the messages of another family.
   std::vector<bool> transmits_once_;  ///< True for each agent whose stack never retransmits a copy.
   /// An end at which no copy is unsubmitted. The results list the units many times, and finding that out visits every
   /// request. Each event resets it.
