@@ -24,7 +24,8 @@
 // With `proposals`, each request carries the digest of the next one. A replica whose context rejects a request says so
 // at once, without consensus. The client then asks all replicas, and f + 1 equal refusals end the request.
 //
-// With `bundle`, the workload's requests are transactions, and each sealed bundle of them is one request.
+// With `bundle`, the workload's requests are transactions, and each sealed bundle of them is one request. With
+// `mempool`, the clients first spread each bundle among themselves, and the request only names it (client/mempool.hpp).
 
 #include <memory>
 #include <optional>
@@ -35,6 +36,8 @@
 #include "core/promises.hpp"
 #include "core/timer_names.hpp"
 #include "core/work/unpaced_workload.hpp"
+#include "protocols/consensus/client/mempool.hpp"
+#include "protocols/consensus/client/request_load.hpp"
 #include "protocols/consensus/client/settings.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/events.hpp"
@@ -71,6 +74,9 @@ class ConsensusClient final : public Protocol {
           if (const auto* refusal = message.body->as<ConsensusRefusal>()) on_refusal(view, message.from, *refusal, out);
           if (const auto* hint = message.body->as<CongestionHint>(); hint && settings_.replicas.contains(message.from))
             hints_.on_hint(view.now, settings_.replicas.rank(message.from), {hint->bits_per_second});
+          if (!mempool_) return;
+          mempool_->on_message(view, message, out);
+          submit_certified(view, out);
         },
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
           retries_.on_restart();
@@ -79,8 +85,10 @@ class ConsensusClient final : public Protocol {
           for (std::uint32_t rank = 0; rank < sessions_.used(); rank++)
             if (sessions_.find(rank)) out.set_timer(retry_of(rank), settings_.retry);
           if (bundles_) bundles_->on_restart(view, out);
+          if (mempool_) mempool_->on_timer(view, out);
         },
         [&](const TimerFired& timer) {
+          if (mempool_ && timer.key.name == Mempool::kRetryTimer.name) return mempool_->on_timer(view, out);
           if (!bundles_ || timer.key.name != ClientBundles::kWaitTimer.name)
             return on_timer(view, static_cast<std::uint32_t>(timer.key.id), out);
           if (const SealedBundle* bundle = bundles_->on_timer(view, out)) on_sealed(view, *bundle, out);
@@ -106,12 +114,20 @@ class ConsensusClient final : public Protocol {
         pacing_(std::move(parts.pacing)),
         proposals_(std::move(parts.proposals)),
         refusals_(std::move(parts.refusals)),
-        bundles_(std::move(parts.bundles)) {}
+        bundles_(std::move(parts.bundles)),
+        mempool_(settings_.mempool.count > 0 ? std::make_unique<Mempool>(settings_.mempool, pacing_) : nullptr) {}
 
   // Sending.
 
   void on_sealed(const View& view, const SealedBundle& bundle, Outbox& out) {
-    submit(view, Request{bundle.number(), bundle.bytes}, out);
+    if (!mempool_) return submit(view, Request{bundle.number(), bundle.bytes}, out);
+    mempool_->spread(
+        view, {.number = bundle.number(), .transactions = bundle.transactions.size(), .body = {bundle.bytes}}, out);
+    submit_certified(view, out);
+  }
+
+  void submit_certified(const View& view, Outbox& out) {
+    while (const std::optional<Request> certified = mempool_->take_certified()) submit(view, *certified, out);
   }
 
   /// Requires ascending numbers, because replicas skip a request that follows a later one of its session.
@@ -302,24 +318,30 @@ class ConsensusClient final : public Protocol {
   const std::optional<ProposalList> proposals_;
   const std::unique_ptr<RefusalVotes> refusals_;
   const std::unique_ptr<ClientBundles> bundles_;
+  const std::unique_ptr<Mempool> mempool_;
 };
 
 const bool registered =
-    ProtocolCatalog::add<ConsensusClient>({.name = kConsensusClientName,
-                                           .family = "consensus",
-                                           .summary = "sends the requests of its workload to a group of replicas",
-                                           .traits = {.reads = "workload, workload.payload, crypto",
-                                                      .client = true,
-                                                      .serves = "requests",
-                                                      .idle_when_silent = true,
-                                                      .retry_timer = {"retry", 0},
-                                                      .known_peers = true,
-                                                      .finite_work = true,
-                                                      .serves_if = {kTransactionsKind, "bundle is given"}}}) &&
+    ProtocolCatalog::add<ConsensusClient>(
+        {.name = kConsensusClientName,
+         .family = "consensus",
+         .summary = "sends the requests of its workload to a group of replicas",
+         .traits = {.reads = "workload, workload.payload, crypto",
+                    .client = true,
+                    .serves = "requests",
+                    .idle_when_silent = true,
+                    .retry_timer = {"retry", 0},
+                    .known_peers = true,
+                    .finite_work = true,
+                    .serves_if = {kTransactionsKind, "bundle is given or mempool is true"}}}) &&
     declare_promises("consensus_client", {.checks = "progress, external_validity if accept_refusals is given, "
-                                                    "justified_refusal if accept_refusals is true",
+                                                    "justified_refusal if accept_refusals is true, "
+                                                    "availability if mempool is true",
                                           .timers = "bundle.wait"}) &&
-    declare_timers(kConsensusClientName, {{0, "retry"}, {ClientBundles::kWaitTimer.name, "bundle.wait"}});
+    declare_flow_describer(kConsensusClientName, client_message_flows) &&
+    declare_timers(
+        kConsensusClientName,
+        {{0, "retry"}, {ClientBundles::kWaitTimer.name, "bundle.wait"}, {Mempool::kRetryTimer.name, "retry"}});
 
 }  // namespace
 }  // namespace conclave

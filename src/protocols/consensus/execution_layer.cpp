@@ -79,7 +79,8 @@ class ExecutionLayer final : public Layer {
 
   void on_effect(const View&, const Effect& wanted, Outbox& out) override {
     const Record* event = event_of_effect(wanted);
-    if (const auto* executed = event ? event->as<Executed>() : nullptr) add_request(executed->sequence);
+    if (const auto* executed = event ? event->as<Executed>() : nullptr)
+      add_request(executed->sequence, executed->transactions.value_or(1));
 
     if (!blocks_.empty() && is_reply_to_client(wanted)) {
       blocks_.hold_reply(wanted);
@@ -102,11 +103,11 @@ class ExecutionLayer final : public Layer {
 
  private:
   /// A slot whose requests come in several steps makes several blocks, and only the first costs `per_block`.
-  void add_request(std::uint64_t slot) {
+  void add_request(std::uint64_t slot, std::uint64_t transactions) {
     const bool is_same_slot = last_.requests > 0 && last_.slot == slot;
     last_ = {.slot = slot, .requests = is_same_slot ? last_.requests + 1 : 1};
     const bool is_replayed = last_ <= recovered_;
-    const Duration cost = is_replayed ? Duration::zero() : section_.cost(is_same_slot ? 0 : 1, 1);
+    const Duration cost = is_replayed ? Duration::zero() : section_.cost(is_same_slot ? 0 : 1, transactions);
 
     if (has_new_block_ && (is_same_slot || is_replayed)) {
       blocks_.enlarge_last(last_, cost);

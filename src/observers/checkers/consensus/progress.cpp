@@ -30,6 +30,7 @@
 #include "observers/checkers/met_bound.hpp"
 #include "observers/ledgers/consensus/lost_quorums.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
+#include "observers/ledgers/consensus/mempool_outages.hpp"
 #include "observers/ledgers/consensus/request_work.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/older_work.hpp"
@@ -74,6 +75,7 @@ class Progress final : public Checker, public EndDemand {
 
   Progress(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
+        estimate_(facts.estimate),
         heal_at_(facts.heal_at),
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
@@ -159,6 +161,7 @@ class Progress final : public Checker, public EndDemand {
 
   Verdict conclude(const RunEnd& end) override {
     if (!end.interrupted) stranded_ = stranded_clients(end.at);
+    mempool_outages_ = MempoolOutages(estimate_, requests_->timeline());
     const std::string kinds = judge_all(end.at);
     Verdict verdict = with_cases(worded_verdict(kinds), tally_.cases());
     if (const AgentId owner = starved_owner(); owner != kNobody)
@@ -197,11 +200,15 @@ class Progress final : public Checker, public EndDemand {
       verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
     }
+    const std::string outage = fmt::format("{} excused, because more than f clients of the mempool were faulty",
+                                           counted(without_mempool_, "transaction was", "transactions were"));
+    if (judged_ == 0 && without_mempool_ > 0) return {false, outage, 0};
     if (judged_ == 0) return {false, "no request could be judged: none was issued early enough before the end", 0};
     std::string detail = fmt::format("{} within {}", work, rounded(within_));
     if (delta_ > Duration::zero())
       detail += fmt::format(" = {} Δ, the slowest after {:.1f} Δ", within_ / delta_, seconds(worst_) / seconds(delta_));
     if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
+    if (without_mempool_ > 0) detail += "; " + outage;
     if (unjudged_ > 0)
       detail += fmt::format("; {} issued too late to judge", counted(unjudged_, "other was", "others were"));
     return met_bound(std::move(detail), judged_, has_queued_, heal_at_);
@@ -272,13 +279,20 @@ class Progress final : public Checker, public EndDemand {
   void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
     OlderWork older(units, end);
     units(end, [&](const WorkUnit& unit) {
-      const Time due = deadline(unit, older);
+      const Time usual_due = deadline(unit, older), due = mempool_outages_.deadline(unit, usual_due, within_);
+      if (due == kNever && usual_due != kNever) without_mempool_ += unit.count;
       const bool is_early = kind == kRequestsWork && due > end && due != kNever && is_stranded(unit);
       has_judged_early_ = has_judged_early_ || is_early;
       judge(kind, unit, due, is_early ? due : end);
     });
     has_queued_ = has_queued_ || older.has_excused();
-    tally_.look_for_stop(units, end);
+
+    const auto owed_units = [&](Time at, const WorkAccount::Visit& visit) {
+      units(at, [&](const WorkUnit& unit) {
+        if (!mempool_outages_.holds_up(unit, end)) visit(unit);
+      });
+    };
+    tally_.look_for_stop(owed_units, end);
   }
 
   /// A unit that its owner has refused has its answer too.
@@ -364,6 +378,7 @@ class Progress final : public Checker, public EndDemand {
   }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   const Time heal_at_;
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
@@ -378,8 +393,10 @@ class Progress final : public Checker, public EndDemand {
   std::optional<WorkView<UserWork>> marked_;  ///< if some agent bundles or marks
   /// It is empty if a lost quorum decides nothing in this run.
   std::optional<RunFacts> facts_for_early_end_;
-  std::vector<AgentRange> stranded_;  ///< The result of stranded_clients() at the end of the run.
-  bool has_judged_early_ = false;     ///< A stranded request has failed before its deadline.
+  std::vector<AgentRange> stranded_;   ///< The result of stranded_clients() at the end of the run.
+  bool has_judged_early_ = false;      ///< A stranded request has failed before its deadline.
+  MempoolOutages mempool_outages_;     ///< It is empty until the run has ended.
+  std::uint64_t without_mempool_ = 0;  ///< The transactions that such an outage has excused.
   bool has_queued_ = false;
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
@@ -404,7 +421,8 @@ const bool registered = CheckerCatalog::add<Progress>(
      .family = "consensus",
      .summary = "requests of honest clients complete within a bound",
      .about = "A case is a request of an honest client, a unit of work that a protocol "
-              "marks, or a planned change of members.",
+              "marks, or a planned change of members. The bound of a transaction starts again after more than f "
+              "clients of its `mempool` were down or Byzantine at once, and it is excused if they stay so.",
      .traits = {.checker = {.property = PropertyKind::liveness, .judges_marked_work = true},
                 .idle_when_silent = true}});
 

@@ -59,15 +59,28 @@ MempoolOutages::MempoolOutages(const NetworkEstimate& estimate, const FaultTimel
   }
 }
 
-Time MempoolOutages::deadline(AgentId client, TimeWindow open, Time due, Duration within) const {
-  if (outages_.empty() || client == kNobody || open.until <= due) return due;
-  const auto own = outages_.find(roster_->group_of(client).agents.first);
-  if (own == outages_.end()) return due;
+std::span<const TimeWindow> MempoolOutages::outages_for(const WorkUnit& unit) const {
+  if (outages_.empty() || unit.owner == kNobody) return {};
+  const auto own = outages_.find(roster_->group_of(unit.owner).agents.first);
+  if (own == outages_.end()) return {};
 
-  for (auto outage = std::ranges::upper_bound(own->second, open.from, {}, &TimeWindow::until);
-       outage != own->second.end() && outage->from <= due; ++outage)
-    due = outage->until == kNever ? kNever : std::max(due, outage->until + within);
+  return {std::ranges::upper_bound(own->second, unit.offered, {}, &TimeWindow::until), own->second.end()};
+}
+
+Time MempoolOutages::deadline(const WorkUnit& unit, Time due, Duration within) const {
+  // A unit that has ended in time remains evidence of progress.
+  if (unit.ended <= due) return due;
+
+  for (const TimeWindow& outage : outages_for(unit)) {
+    if (outage.from > due) break;
+    due = outage.until == kNever ? kNever : std::max(due, outage.until + within);
+  }
   return due;
+}
+
+bool MempoolOutages::holds_up(const WorkUnit& unit, Time end) const {
+  if (unit.state != WorkState::open) return false;
+  return std::ranges::any_of(outages_for(unit), [end](const TimeWindow& outage) { return outage.contains(end); });
 }
 
 }  // namespace conclave

@@ -31,8 +31,12 @@ void Mempool::spread(const View& view, MempoolBundle bundle, Outbox& out) {
 
   out.broadcast(members_, share(std::move(bundle)));
   copies_.resize(members_.count);
-  for (std::uint32_t rank = 0; rank < members_.count; rank++)
-    if (rank != own_rank) copies_[rank].add(own.content.number, view.now);
+  for (std::uint32_t rank = 0; rank < members_.count; rank++) {
+    if (rank == own_rank) continue;
+    // Otherwise the copies for a dead member would pile up, as long as the others answer before the timer expires.
+    oldest_awaited(rank);
+    copies_[rank].add(own.content.number, view.now);
+  }
   wake_by(view, view.now + pacing_.period(), out);
 }
 

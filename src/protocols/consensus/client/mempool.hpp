@@ -26,6 +26,9 @@
 
 namespace conclave {
 
+/// The approximate size of a receipt.
+inline constexpr std::uint64_t kMempoolReceiptBytes = 130;
+
 /// The size of a combined signature and of the set of its signers.
 constexpr std::uint32_t mempool_certificate_bytes(std::uint32_t members) {
   return 64 + (members + 7) / 8;

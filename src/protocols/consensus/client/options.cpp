@@ -13,6 +13,7 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
+#include "words/consensus/mempool.hpp"
 
 namespace conclave {
 
@@ -74,8 +75,9 @@ void check_bundle_options(const ClientOptions& options, const Deployment& deploy
     diagnostics.error(given ? given->at : written.at, std::move(problem), std::move(hint));
   };
 
+  const std::string_view cause = options.bundle ? "bundle" : kMempoolOption;
   if (deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName))
-    return refuse("bundle", "a client inside another component makes no bundles",
+    return refuse(cause, "a client inside another component makes no bundles",
                   fmt::format("use a group with `stack: [{}]`", kConsensusClientName));
   if (options.read_only != Probability())
     refuse("read_only", "a client that makes bundles sends no reads", "give `read_only` to another group of clients");
@@ -85,10 +87,18 @@ void check_bundle_options(const ClientOptions& options, const Deployment& deploy
 
   const Value* burst = deployment.estimate.options(deployment.group.name, "workload.burst");
   if (options.closed_loop.value_or(burst != nullptr))
-    refuse(options.closed_loop.has_value() ? "closed_loop" : "bundle",
+    refuse(options.closed_loop.has_value() ? "closed_loop" : cause,
            "a closed loop makes no bundles, because it waits for a result before it offers more",
            options.closed_loop.has_value() ? "remove `closed_loop`, and give the workload a `rate`"
                                            : "give the workload a `rate`, or set `closed_loop: false`");
+
+  // A smaller group could lose a body through fewer faults than the replicas tolerate.
+  const Group* replicas = deployment.roster.find(options.replicas);
+  if (options.mempool && replicas && deployment.group.agents.count < replicas->agents.count)
+    refuse(kMempoolOption,
+           fmt::format("a mempool needs a client for each replica, but `{}` has {} for {}", deployment.group.name,
+                       counted(deployment.group.agents.count, "client"), counted(replicas->agents.count, "replica")),
+           fmt::format("set `agents.{}.count` to {}", deployment.group.name, replicas->agents.count));
 }
 
 }  // namespace
@@ -159,7 +169,11 @@ const ParamTable& ClientOptions::params() {
           .add("bundle", &Options::bundle,
                "packs the workload's requests as transactions into bundles, each of which is one request with one "
                "signature and one reply from each replica. Results and `progress` count the transactions, and "
-               "`outstanding` and the replicas' `batch` count the bundles. `{}` chooses the defaults"));
+               "`outstanding` and the replicas' `batch` count the bundles. `{}` chooses the defaults")
+          .add(kMempoolOption, &Options::mempool,
+               "the clients of the group send their bundles to each other, and submit only a digest once a Byzantine "
+               "quorum of them has stored the bundle. It implies `bundle`, and needs at least as many clients as "
+               "replicas. The replicas do not fetch the bodies"));
   return table;
 }
 

@@ -52,9 +52,10 @@ struct ClientOptions {
   ProposalList proposals;
   std::optional<bool> accept_refusals;
   std::optional<BundleOptions> bundle;
+  bool mempool = false;
 
   /// The rules for its bundles, or nothing if each request of the workload travels alone.
-  std::optional<BundleOptions> bundling() const { return bundle; }
+  std::optional<BundleOptions> bundling() const { return mempool ? bundle.value_or(BundleOptions()) : bundle; }
   static const ParamTable& params();
 };
 

@@ -259,7 +259,8 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
       .unordered_reads = reads == ClientReads::unordered,
       .quorum_reads = reads_by_quorum(options.read_only, reads, replicas),
       .reports_queue = (is_embedded || bundle.has_value()) && !options.closed_loop.value_or(false),
-      .unpaced = !is_embedded && is_unpaced(offer_schedule(deployment.estimate, deployment.self))};
+      .unpaced = !is_embedded && is_unpaced(offer_schedule(deployment.estimate, deployment.self)),
+      .mempool = options.mempool ? deployment.group.agents : AgentRange()};
 
   const ReplyQuorum::Rules quorum{.f = options.f.value_or(most_liars(replicas)),
                                   .needs_quorum = options.quorum_replies || settings.quorum_reads,
@@ -303,6 +304,9 @@ void derive_client_options(ClientOptions& options, const Deployment& deployment,
     derivation.at_least("retry", options.retry, retry_among_many(load, deployment, replicas));
   }
   derivation.at_least("retry", options.retry, retransmission_period(loaded));
+  if (options.mempool)
+    derivation.at_least("retry", options.retry,
+                        retransmission_period(mempool_latency(deployment.estimate, deployment.group)));
 
   if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
 

@@ -32,6 +32,8 @@ struct ClientSettings {
   bool reports_queue = false;
   /// The workload offers a request only when the client asks for one.
   bool unpaced = false;
+  /// The clients among which it spreads its bundles. There are none without the option `mempool`.
+  AgentRange mempool{};
 };
 
 struct ClientParts {

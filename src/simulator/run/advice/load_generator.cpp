@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/estimates/message_flows.hpp"
 #include "core/offers.hpp"
 #include "simulator/run/results/phases/run_evidence.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
@@ -16,10 +17,16 @@ namespace conclave {
 
 namespace {
 
-/// True if the protocol only issues requests or submits jobs to another group.
-bool only_offers_work(const Group& group) {
+/// True if the protocol only issues requests or submits jobs to another group. Clients that also send to each other are
+/// part of the system.
+bool only_offers_work(const Group& group, const Roster& roster, const NetworkEstimate& estimate) {
   const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
-  return traits.client || traits.submits_jobs;
+  if (!traits.client) return traits.submits_jobs;
+
+  const Deployment deployment{.roster = roster, .group = group, .self = group.agents.first, .estimate = estimate};
+  return std::ranges::none_of(flows_of_group(deployment), [&group](const MessageFlow& flow) {
+    return flow.receivers.first == group.agents.first && flow.receivers.count == group.agents.count;
+  });
 }
 
 /// An open loop that keeps up has no limit. A closed loop never has a backlog, so only the utilisation shows its limit.
@@ -44,7 +51,7 @@ std::optional<Advisory> load_generator_note(const PreparedRun& run, const RunEvi
 
   const Group& group = roster.group_of(agents.front());
   const OfferedLoad* load = offered_load(run.estimate(), group.agents);
-  if (!group.agents.contains(agents.back()) || !only_offers_work(group) || !load ||
+  if (!group.agents.contains(agents.back()) || !only_offers_work(group, roster, run.estimate()) || !load ||
       !is_limited_by(use, *load, evidence.measurements))
     return {};
 
