@@ -1,6 +1,7 @@
 #include "simulator/run/judge/execution_times.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 
 #include "core/faults/fault_traits.hpp"
@@ -8,6 +9,8 @@
 #include "core/groups/execution.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/member_plan.hpp"
+#include "core/offers.hpp"
+#include "observers/ledgers/served_work.hpp"
 
 namespace conclave {
 
@@ -39,6 +42,26 @@ std::uint64_t largest_block_of(const Group& replicas, const NetworkEstimate& est
   return all_propose ? batch * replicas.agents.count : batch;
 }
 
+/// The time for a block of bundles, whose transactions `batch` does not limit; zero without bundles. It has the offers
+/// of one second. If the ordering waits for the executor, the backlog of an overload can join them.
+Duration bundled_block_execution(const Group& replicas, const Roster& roster, const NetworkEstimate& estimate) {
+  std::uint64_t usual = 0, all = 0;
+  Duration offering{};
+  for (const Group* clients : estimate.groups_naming(roster, replicas)) {
+    const OfferedLoad* load = offered_load(estimate, clients->agents);
+    if (!load || !bundles_its_work(*clients)) continue;
+    const std::uint64_t offered = estimate.of(clients->agents).requests;
+    usual += std::min(load->most_within(std::chrono::seconds(1)), offered);
+    all += offered;
+    offering = std::max(offering, load->last_offer() - estimate.offers(clients->agents.first).start);
+  }
+  if (all == 0) return {};
+
+  const bool waits = execution_of(estimate, replicas).value_or(ExecutionSection()).lag.has_value();
+  const Duration backlog = waits ? slowest_execution(estimate, replicas, 1, all) - offering : Duration::zero();
+  return std::max(slowest_execution(estimate, replicas, 1, usual), backlog);
+}
+
 /// The last planned time within the run at which a replica may begin with an empty state; zero if there is none.
 Duration last_empty_start_of(const Group& replicas, const Scenario& scenario) {
   Duration last{};
@@ -62,7 +85,8 @@ Duration longest_block_execution(const Scenario& scenario, const NetworkEstimate
     if (slowest_execution(estimate, group, 1, 1) == Duration::zero()) continue;
     const std::uint64_t requests =
         std::min(largest_block_of(group, estimate), requests_for_replicas(group, scenario.roster, estimate));
-    longest = std::max(longest, slowest_execution(estimate, group, 1, requests));
+    longest = std::max({longest, slowest_execution(estimate, group, 1, requests),
+                        bundled_block_execution(group, scenario.roster, estimate)});
   }
   return longest;
 }

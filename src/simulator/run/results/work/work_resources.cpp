@@ -77,7 +77,11 @@ std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& acc
   constexpr std::uint64_t kSignatureBytes = 64;
 
   const TimeWindow period{account.offer_period(end).from, account.active_until(end)};
-  if (account.kind().name != kRequestsWork || period.until <= period.from) return std::nullopt;
+  const std::string_view kind = account.kind().name;
+  const auto sends_kind = [&](const Group& group) { return is_requesting_client(group) && served_by(group) == kind; };
+  if ((kind != kRequestsWork && std::ranges::none_of(facts_.roster.groups(), sends_kind)) ||
+      period.until <= period.from)
+    return std::nullopt;
 
   std::map<AgentId, std::uint64_t> completed;
   account.each(end, [&](const WorkUnit& unit) { completed[unit.owner] += unit.state == WorkState::completed; });
