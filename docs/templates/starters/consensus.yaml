@@ -5,6 +5,7 @@ agents:
     count: 7
     stack: [pbft]   # or hotstuff, tendermint, simplex, mysticeti
   - { group: client, stack: [consensus_client], workload: { rate: 2/s, duration: 10s } }
+  # For thousands of requests per second, give the client `consensus_client: { bundle: {} }`.
 faults:   # seven replicas tolerate two faulty ones
   - { behaviour: crash, agents: "replica[leader]", at: 2s }
   - { behaviour: equivocate, agents: "replica[6]" }   # Byzantine: remove it to try raft

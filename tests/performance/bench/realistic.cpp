@@ -113,11 +113,17 @@ std::vector<Row> realistic_consensus_rows() {
                           {whole_run("conclave", scenario_file("mysticeti_100"))},
                           {within_milliseconds(30'000), within_mebibytes(2048)});
   dag.repeats = 1;
+
+  // The aim is 2 µs for each transaction and 5 µs for each message.
+  Row bundles = realistic_row("bundles_50: 50 HotStuff replicas, 100 000 transactions a second for 16 s",
+                              {whole_run("conclave", scenario_file("bundles_50"))}, {within_milliseconds(8000)});
+  bundles.repeats = 1;
   return {realistic_row("costs_3000: PBFT with processing costs, n = 3000",
                         {whole_run("conclave", costs), whole_run("zero costs", costs, zero_costs)},
                         {times_the_time(1, 3), within_mebibytes(300)}),
           largest,
           dag,
+          bundles,
           growth_row("failed_primary: PBFT with a silent primary", scenario_file("failed_primary"),
                      sized("replica", 300), sized("replica", 1000), 2.2),
           growth_row("failed_proposer: Tendermint with silent proposers", scenario_file("failed_proposer"),

@@ -126,6 +126,12 @@ def consensus(protocol: str, requests: int, **options: object) -> Callable[[int,
         100 * requests * length + 5000, checks)
 
 
+def bundling(size: int, length: int) -> dict:
+    content = consensus("hotstuff", 10)(size, length)
+    content["agents"][1] |= {"consensus_client": {"bundle": {}}, "workload": workload(1000 * length, 1, payload="100B")}
+    return content
+
+
 def judging_board(size: int, length: int, listed: int = 16) -> dict:
     """The clients repeat their list of proposals until the workload ends."""
     content = consensus("pbft", 16, context={"facts": {"risk": 0}})(size, length)
@@ -142,6 +148,7 @@ CASES["consensus/hotstuff"] = Case(consensus("hotstuff", 10), (80, 640), (7, 15)
 CASES["consensus/raft"] = Case(consensus("raft", 20), (100, 800), (7, 20))
 # scaling.py demands a case for every protocol, so each new one with clients gets the faults below too.
 WITH_CLIENTS = [name.removeprefix("consensus/") for name in CASES if name.startswith("consensus/")]
+CASES["consensus/bundles"] = Case(bundling, (80, 640), (7, 15))
 CASES["consensus/tendermint_stake"] = Case(with_stake(consensus("tendermint", 8)), (40, 120), (7, 12))
 CASES["consensus/hotstuff_stake"] = Case(with_stake(consensus("hotstuff", 10)), (80, 640), (7, 15))
 CASES["consensus/tendermint_change"] = Case(with_change(consensus("tendermint", 8)), (40, 120), (7, 12))
