@@ -104,6 +104,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
       verdict = {result["holds"].as<bool>(), result["detail"].as<std::string>(), result["judged"].as<std::uint64_t>()};
       verdict.detail = concealed_values().replaced_in(verdict.detail);
       verdict.kind = result["kind"].as<std::string>();
+      verdict.holds_without_cases = result["holds_without_cases"].as<bool>();
       verdict.values = values_in(result["values"].as<std::string>());
       for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
     });

@@ -7,7 +7,7 @@ from typing import Any, Callable, Literal, Mapping, NamedTuple
 from .._declarations import _registry
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
-from .._interpreter._source_facts import facts, has_assertion, is_of_package
+from .._interpreter._source_facts import always_fails, facts, has_assertion, is_of_package
 from .._interpreter._warnings import remark
 from .._native import native
 from . import _reached
@@ -89,10 +89,14 @@ class _Verdict(NamedTuple):
     events: list[EventPlace]
     kind: str = ""
     values: str = "{}"  # as JSON
+    holds_without_cases: bool = False
 
 
 class Checker(Observer):
-    """A check that handles no event and requires nothing is vacuous, and fails."""
+    """A check that handles no event and requires nothing is untested.
+
+    The exception is a checker of forbidden events, whose handlers all call `self.require(False, ...)`, `assert False` or raise.
+    """
     _conclave_required = 0
     _conclave_unmet = 0
     _conclave_returned_false: Hook | None = None
@@ -141,6 +145,8 @@ class Checker(Observer):
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
             return self._conclave_violation._replace(judged=judged)
+        if not judged and (kinds := _forbidden_kinds(type(self))):
+            return _Verdict(True, f"no agent emitted {' or '.join(f'`{kind}`' for kind in kinds)}", 0, [], holds_without_cases=True)
         return _Verdict(True, f"holds in {judged} case{'' if judged == 1 else 's'}", judged, [])
 
     @classmethod
@@ -149,6 +155,12 @@ class Checker(Observer):
         entry = _ObserverEntry(cls, cls._conclave_verdict)
         entry.handlers = {kind: _noting_false(handler) for kind, handler in entry.handlers.items()}
         return entry
+
+
+def _forbidden_kinds(cls: type) -> list[str]:
+    """The kinds that a checker handles, if each of their events would fail it and it watches nothing else."""
+    handlers = _registry.handlers_of(cls)
+    return list(handlers) if not invariants_of(cls) and all(map(always_fails, handlers.values())) else []
 
 
 def _check_condition(condition: object, problem: object) -> None:

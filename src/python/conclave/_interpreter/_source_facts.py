@@ -13,6 +13,7 @@ class Facts(NamedTuple):
     words: frozenset[str]  # the names and attributes that it reads, and its strings
     emitted: frozenset[str | None]  # the names of the functions whose results it emits; None stands for any other expression
     foreign: frozenset[str]  # the attributes that it takes from anything but `self`
+    failing: frozenset[tuple[str, int]]  # the name and first line of each function that fails a check whenever it is called
 
 
 def facts() -> Facts:
@@ -38,7 +39,30 @@ def _facts_of(loaders: tuple[Any, ...]) -> Facts:
         emitted.add(None)
 
     foreign = {node.attr for node in nodes if isinstance(node, ast.Attribute) and last_name(node.value) != "self"}
-    return Facts(frozenset(words), frozenset(emitted), frozenset(foreign))
+    failing = {(node.name, min(each.lineno for each in (node, *node.decorator_list)))
+               for node in nodes if isinstance(node, ast.FunctionDef) and _reaches_failure(node.body)}
+    return Facts(frozenset(words), frozenset(emitted), frozenset(foreign), frozenset(failing))
+
+
+def _reaches_failure(statements: list[Any]) -> bool:
+    """True if `require(False, ...)`, `assert False` or `raise` is one of the statements, and no `return` precedes it."""
+    import ast
+
+    for statement in statements:
+        condition = statement.test if isinstance(statement, ast.Assert) else None
+        call = statement.value if isinstance(statement, ast.Expr) else None
+        if isinstance(call, ast.Call) and getattr(call.func, "attr", "") == "require" and call.args:
+            condition = call.args[0]
+        if isinstance(statement, ast.Raise) or (isinstance(condition, ast.Constant) and not condition.value):
+            return True
+        if any(isinstance(node, ast.Return) for node in ast.walk(statement)):
+            break
+    return False
+
+
+def always_fails(function: object) -> bool:
+    code = getattr(function, "__code__", None)
+    return code is not None and (code.co_name, code.co_firstlineno) in facts().failing
 
 
 def own_methods(cls: type) -> list[types.FunctionType]:
