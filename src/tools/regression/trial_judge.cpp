@@ -396,8 +396,11 @@ class TrialJudge {
 
   std::string advice_line() const {
     ExpectAdvice advice(document_);
-    advice.set_checks(checks_in_state(trial_.verdict, CheckState::violated),
-                      checks_in_state(trial_.verdict, CheckState::vacuous));
+    std::vector<std::string> untested = checks_in_state(trial_.verdict, CheckState::vacuous);
+    for (const RunVerdict& run : trial_.further_seeds)
+      for (const std::string& name : checks_in_state(run, CheckState::vacuous))
+        if (expect_ && expect_->names_pass_of(name)) untested.push_back(name);
+    advice.set_checks(checks_in_state(trial_.verdict, CheckState::violated), untested);
 
     std::vector<std::vector<std::string>> runs{warning_kinds_of(trial_.verdict)};
     for (const RunVerdict& run : trial_.further_seeds)
@@ -407,13 +410,18 @@ class TrialJudge {
     return "\n" + advice.text();
   }
 
-  /// Returns the advice if the run's warnings are wrong and all its failed checks are expected, and otherwise an empty
-  /// text.
+  /// Returns the advice if the run's warnings are wrong or an expected pass lacks evidence, and all its other failed
+  /// checks are expected. Otherwise it returns an empty text.
   std::string warning_advice_line(const RunVerdict& run) const {
-    const auto is_expected = [&](const CheckVerdict& check) {
-      return is_warning_check(check.name) || (expect_ && expect_->names_failure_of(check.name));
+    const auto lacks_evidence = [&](const CheckVerdict& check) {
+      return check.state == CheckState::vacuous && expect_ && expect_->names_pass_of(check.name);
     };
-    return has_wrong_warnings(run) && std::ranges::all_of(run.failures(), is_expected) ? advice_line() : "";
+    const auto is_expected = [&](const CheckVerdict& check) {
+      return is_warning_check(check.name) || lacks_evidence(check) ||
+             (expect_ && expect_->names_failure_of(check.name));
+    };
+    const bool has_advice = has_wrong_warnings(run) || std::ranges::any_of(run.checks, lacks_evidence);
+    return has_advice && std::ranges::all_of(run.failures(), is_expected) ? advice_line() : "";
   }
 
   std::string seeds_option() const { return options_.seeds > 1 ? fmt::format(" --seeds {}", options_.seeds) : ""; }

@@ -42,6 +42,10 @@ CheckFacts left_open(bool is_accepted = false) {
   return {.open = OpenWork{.kind = "requests", .open = 7, .offered = 10, .is_accepted = is_accepted}};
 }
 
+CheckFacts idle() {
+  return {.missing_work = MissingWork{.is_run_idle = true}};
+}
+
 bool fails_as(const Ruling& ruling, CheckFinding finding) {
   return !ruling.passes() && ruling.finding() == finding && ruling.acceptance() == Acceptance::none;
 }
@@ -50,7 +54,8 @@ bool passes_as(const Ruling& ruling, CheckFinding finding, Acceptance acceptance
   return ruling.passes() && ruling.finding() == finding && ruling.acceptance() == acceptance;
 }
 
-constexpr CheckTerms kExpected{.is_expected = true};
+constexpr CheckTerms kExpected{.may_be_untested = true};
+constexpr CheckTerms kRequired{.is_promised = true, .needs_evidence = true};
 constexpr CheckTerms kPromised{.is_promised = true};
 constexpr CheckTerms kPromisedLiveness{.is_promised = true, .property = PropertyKind::liveness};
 constexpr CheckTerms kWithoutFamily{.has_family = false, .has_subject = false};
@@ -69,7 +74,7 @@ TEST_CASE("ruling: only a search takes an undecided history for no violation, an
   CHECK(fails_as(rule_on(violated(), safety, {.is_in_search = true}), counterexample));
 }
 
-TEST_CASE("ruling: a shortened bound passes if it is expected") {
+TEST_CASE("ruling: a shortened bound passes if the check may be untested") {
   CHECK(passes_as(rule_on(violated(), kExpected, shortened()), bound_shortened, Acceptance::expected));
 }
 
@@ -77,11 +82,13 @@ TEST_CASE("ruling: a shortened bound otherwise fails as untested") {
   const Ruling ruling = rule_on(violated(), kPromised, shortened());
   CHECK(fails_as(ruling, bound_shortened));
   CHECK(ruling.state() == CheckState::vacuous);
+  CHECK(fails_as(rule_on(violated(), kRequired, shortened()), bound_shortened));
 }
 
 TEST_CASE("ruling: no term and no other fact excuses a counterexample") {
   for (const CheckTerms& terms : {CheckTerms(), kExpected, kPromised, kWithoutFamily})
-    for (const CheckFacts& facts : {CheckFacts(), stopped(), left_open(true), CheckFacts{.is_interrupted = true}})
+    for (const CheckFacts& facts :
+         {CheckFacts(), stopped(), left_open(true), idle(), CheckFacts{.is_interrupted = true}})
       CHECK(rule_on(violated(), terms, facts).state() == CheckState::violated);
 
   Verdict uncounted = violated();
@@ -89,9 +96,23 @@ TEST_CASE("ruling: no term and no other fact excuses a counterexample") {
   CHECK(fails_as(rule_on(uncounted, kExpected, {}), counterexample));
 }
 
-TEST_CASE("ruling: open work fails a check that has held so far, unless the scenario accepts it") {
+TEST_CASE("ruling: nothing passes in an idle run, unless the check may be untested") {
+  CHECK(passes_as(rule_on(held(), kExpected, idle()), nothing, Acceptance::expected));
+  for (const Verdict& verdict : {held(), empty(), Verdict(), Verdict{.judged = 0, .holds_without_cases = true}})
+    CHECK(fails_as(rule_on(verdict, kPromised, idle()), nothing));
+  CHECK(passes_as(rule_on(held(), kPromised, {.missing_work = MissingWork()}), sufficient));
+}
+
+TEST_CASE("ruling: open work passes if it is served at a capacity") {
+  const CheckFacts saturated{.open = OpenWork{.is_overloaded = true, .is_served_at_capacity = true}};
+  CHECK(passes_as(rule_on(held(), kRequired, saturated), sufficient));
+  CHECK(fails_as(rule_on(held(), kRequired, {.open = OpenWork{.is_overloaded = true}}), work_open));
+}
+
+TEST_CASE("ruling: other open work fails a check that has held so far, unless the scenario accepts it") {
   CHECK(fails_as(rule_on(held(), kPromised, left_open()), work_open));
-  CHECK(passes_as(rule_on(held(), kExpected, left_open()), sufficient));
+  CHECK(fails_as(rule_on(held(), kRequired, left_open()), work_open));
+  CHECK(passes_as(rule_on(held(), kExpected, left_open()), work_open, Acceptance::expected));
   CHECK(passes_as(rule_on(held(), kPromised, left_open(true)), sufficient));
 }
 
@@ -132,9 +153,14 @@ TEST_CASE("ruling: any other promise needs no case, unless the service has stopp
   CHECK(fails_as(rule_on(held(), kPromised, stopped()), service_stopped));
 }
 
-TEST_CASE("ruling: an expected check that counted nothing passes without a warning") {
+TEST_CASE("ruling: a check that may be untested passes, if its family is present") {
   CHECK(passes_as(rule_on({.holds = false, .judged = 0}, kExpected, {}), nothing, Acceptance::expected));
-  CHECK(passes_as(rule_on(empty(), kExpected, stopped()), service_stopped, Acceptance::expected));
+  CHECK(passes_as(rule_on(held(), kExpected, stopped()), service_stopped, Acceptance::expected));
+  CHECK(rule_on(held(), kExpected, stopped()).stored_state() == CheckState::vacuous);
+
+  const Verdict excused = with_counts({.excused = 4});
+  CHECK(passes_as(rule_on(excused, kExpected, {}), inconclusive, Acceptance::expected));
+  CHECK(fails_as(rule_on(excused, {.may_be_untested = true, .has_family = false}, {}), inconclusive));
 }
 
 TEST_CASE("ruling: a check of an absent family passes with a warning, unless it insists on a case") {
@@ -144,17 +170,11 @@ TEST_CASE("ruling: a check of an absent family passes with a warning, unless it 
   CHECK(fails_as(rule_on({.holds = false, .judged = 0}, kWithoutFamily, {}), nothing));
 }
 
-TEST_CASE("ruling: an expected check passes with a warning if the service has stopped") {
-  const CheckResult check("progress", held(), kExpected, stopped());
-  CHECK(passes_as(check.ruling(), service_stopped, Acceptance::expected_despite_stop));
-  CHECK(check.ruling().stored_state() == CheckState::vacuous);
-  CHECK(acceptance_warning(check).has_value());
-}
-
-TEST_CASE("ruling: any other expected check passes, if its family is present") {
-  const Verdict excused = with_counts({.excused = 4});
-  CHECK(passes_as(rule_on(excused, kExpected, {}), inconclusive, Acceptance::expected));
-  CHECK(fails_as(rule_on(excused, {.is_expected = true, .has_family = false}, {}), inconclusive));
+TEST_CASE("ruling: a check that is expected to pass needs evidence, unless it holds without a case") {
+  CHECK(fails_as(rule_on(empty(), kRequired, {}), nothing));
+  CHECK(fails_as(rule_on(held(), kRequired, stopped()), service_stopped));
+  CHECK(fails_as(rule_on(empty(), {.needs_evidence = true, .has_family = false}, {}), nothing));
+  CHECK(passes_as(rule_on({.judged = 0, .holds_without_cases = true}, kRequired, {}), sufficient));
 }
 
 TEST_CASE("ruling: everything else fails as untested") {

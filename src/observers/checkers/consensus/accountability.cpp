@@ -47,8 +47,6 @@ class Accountability final : public Checker {
 
   void observe(const Event& event) override {
     if (event.record->as<FaultInjected>() && FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
-    any_active_ = any_active_ || (!event.record->as<FaultInjected>() && roster_.truthful(event.agent) &&
-                                  may_accuse(event.agent) && !is_client(event.agent));
     const auto* accused = event.record->as<Accused>();
     if (!accused || !roster_.truthful(event.agent) || violation_) return;
     accusations_++;
@@ -77,7 +75,10 @@ class Accountability final : public Checker {
     detail += stake_caught();
     if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), judged};
     detail = "no honest agent was accused" + (accusations_ > 0 ? "; " + detail : "");
-    return with_cases({.detail = std::move(detail), .judged = judged}, {.held = any_active_ ? judged : 0});
+
+    // Silence cannot be wrong, so it is no evidence that the run has tested anything.
+    return with_cases({.detail = std::move(detail), .judged = judged, .holds_without_cases = judged > 0},
+                      {.held = accusations_});
   }
 
  private:
@@ -101,11 +102,6 @@ class Accountability final : public Checker {
     return accusations_ > 0 || !protocol || protocol->family == "consensus" || protocol->family == "any";
   }
 
-  bool is_client(AgentId id) const {
-    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_.group_of(id).protocol);
-    return protocol && protocol->traits.client;
-  }
-
   void fail(const Event& event, const Accused& accused, const std::string& what) {
     violation_.note(roster_, event, what,
                     {{accused.accused}, {{"view", accused.view}, {"slot", accused.sequence}}, {}});
@@ -118,7 +114,6 @@ class Accountability final : public Checker {
   std::set<std::string> auctioneers_;  ///< These groups accuse a bidder that signs two bids.
   std::set<AgentId> caught_;
   std::set<AgentId> lost_state_;
-  bool any_active_ = false;
   std::uint64_t accusations_ = 0;
   std::uint64_t proven_ = 0;
   Violation violation_;
@@ -128,7 +123,7 @@ const bool registered = CheckerCatalog::add<Accountability>(
     {.name = "accountability",
      .family = "consensus",
      .summary = "only Byzantine agents are accused, and transferable evidence verifies",
-     .about = "A case is an honest replica or auctioneer that can accuse others, unless none of them does anything.",
+     .about = "A case is an accusation by an honest replica or auctioneer. The check also holds without one.",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::run}}});

@@ -8,6 +8,7 @@
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/run_instances.hpp"
 #include "simulator/run/judge/split_checker.hpp"
+#include "simulator/scenario/expectations/expect.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -28,7 +29,7 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunIn
   return check.make(contexts.add(facts, &contexts.add_demand()));
 }
 
-CheckTerms terms_of(const Scenario& scenario, std::size_t check) {
+CheckTerms terms_of(const Scenario& scenario, const Expect& expect, std::size_t check) {
   const std::string& name = scenario.checks[check].name;
   const ComponentInfo& checker = *find_component(CheckerKind::kName, name);
   const auto is_of_any_family = [](const GroupSection& group) {
@@ -37,7 +38,8 @@ CheckTerms terms_of(const Scenario& scenario, std::size_t check) {
 
   const bool is_present = has_family(scenario, checker.family);
   return {.is_promised = is_promised_check(scenario, check),
-          .is_expected = std::ranges::count(scenario.expected_to_pass, name) > 0,
+          .needs_evidence = expect.names_pass_of(name),
+          .may_be_untested = expect.accepts_untested(name),
           .has_family = is_present,
           .has_subject = is_present || std::ranges::any_of(scenario.groups, is_of_any_family),
           .property = checker.traits.checker.property,
@@ -112,14 +114,17 @@ void CheckerSet::replay(std::span<const Event> events) {
 std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end, const InstanceService* service) {
   std::vector<CheckResult> results;
   results.reserve(checkers_.size());
-  for (std::size_t i = 0; i < checkers_.size(); i++) results.push_back(conclude_check(i, end, service));
+  const Expect expect = scenario_ ? expect_in(scenario_->resolved).value_or(Expect()) : Expect();
+  for (std::size_t i = 0; i < checkers_.size(); i++)
+    results.push_back(conclude_check(i, scenario_ ? terms_of(*scenario_, expect, i) : CheckTerms(), end, service));
 
   if (scenario_ && !has_only_default_promises(*scenario_))
     add_lack_of_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
   return results;
 }
 
-CheckResult CheckerSet::conclude_check(std::size_t check, const RunEnd& end, const InstanceService* service) {
+CheckResult CheckerSet::conclude_check(std::size_t check, const CheckTerms& terms, const RunEnd& end,
+                                       const InstanceService* service) {
   const auto conclude_part = [&](Checker& checker, const Roster& part) {
     PartResult result{checker.conclude(end)};
     if (service && !end.interrupted && result.finding() < CheckFinding::service_stopped)
@@ -138,7 +143,6 @@ CheckResult CheckerSet::conclude_check(std::size_t check, const RunEnd& end, con
   if (scenario_ && (end.at >= Time(scenario_->stop_at) || end.idle || end.interrupted))
     facts.stop_at = Time(scenario_->stop_at);
 
-  const CheckTerms terms = scenario_ ? terms_of(*scenario_, check) : CheckTerms();
   return {names_[check], std::move(whole.verdict), terms, std::move(facts), std::move(instances)};
 }
 

@@ -54,7 +54,8 @@ class CheckerSet {
 
  private:
   void add_observers(std::vector<Observer*>& observers) const;
-  CheckResult conclude_check(std::size_t check, const RunEnd& end, const InstanceService* service);
+  CheckResult conclude_check(std::size_t check, const CheckTerms& terms, const RunEnd& end,
+                             const InstanceService* service);
 
   const Scenario* scenario_ = nullptr;
   std::shared_ptr<RunInstances> instances_;  ///< outlives the checkers, which borrow from it

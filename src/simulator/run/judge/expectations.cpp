@@ -22,13 +22,14 @@ namespace conclave {
 namespace {
 
 void judge_check(const ExpectedCheck& expected, const Report& report, std::vector<std::string>& problems) {
-  const std::string wanted = expected.holds ? "pass" : "fail";
+  const std::string wanted = expected.may_be_untested ? "untested" : expected.holds ? "pass" : "fail";
   bool found = false, verdict_met = false, words_met = false;
   std::string last;
   for (const CheckResult& check : report.verdicts.checks) {  // a checker may be there several times
     if (check.name() != expected.name) continue;
     found = true;
-    last = fmt::format("{}: {}", check.passes() ? "pass" : "fail", describe(check).detail);
+    const std::string_view failure = expected.holds && !check.violated() ? "untested" : "fail";
+    last = fmt::format("{}: {}", check.passes() ? "pass" : failure, describe(check).detail);
     const bool met = check.passes() == expected.holds;
     if (expected.holds && !met) {  // each of them must pass
       verdict_met = false;
@@ -89,8 +90,6 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
   std::vector<std::string> found;
   for (const Advisory& warning : report.all_warnings()) {
     found.push_back(warning.kind);
-    // It stands in for a failure so that older scenarios keep their exit code, and their lists cannot name it.
-    if (warning.kind == "untested_check") continue;
     if (!states_warning(report.expect, warning.kind))
       problems.push_back(fmt::format("warning {}: not expected, found: {}", warning.kind, warning.text));
   }

@@ -12,7 +12,6 @@
 #include "simulator/run/judge/liveness_bounds.hpp"
 #include "simulator/run/judge/run_observers.hpp"
 #include "simulator/run/judge/strict_check.hpp"
-#include "simulator/run/judge/undecided_checks.hpp"
 #include "simulator/run/results/files/kept_outputs.hpp"
 #include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/trace_recorder.hpp"
@@ -62,7 +61,7 @@ Report judge_into(PreparedRun& run, RunOptions options, ResultDetail& detail, co
   FinishedRun finished = observers.close(execute(run, options), detail, std::move(expect));
   Verdicts verdicts = observers.conclude_checks(finished);
   MeasuredWork measured = observers.measure(finished, verdicts, files);
-  add_open_work(finished, measured.figures.undone, verdicts.checks);
+  observers.add_facts_of_work(finished, measured, verdicts);
   RunExplanation explanation = observers.explain(finished, verdicts, measured);
 
   Report report{std::move(finished), std::move(verdicts), std::move(measured.figures), std::move(explanation)};

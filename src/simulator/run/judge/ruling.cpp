@@ -29,7 +29,8 @@ bool has_counted_nothing(const Verdict& reported, const CheckTerms& terms) {
 }
 
 bool is_only_promised(CheckFinding found, const CheckTerms& terms) {
-  return terms.is_promised && !(terms.is_expected && terms.has_family) && found != CheckFinding::service_stopped;
+  const bool is_named = terms.needs_evidence || (terms.may_be_untested && terms.has_family);
+  return terms.is_promised && !is_named && found != CheckFinding::service_stopped;
 }
 
 CheckFinding finding_in(const Verdict& reported, const CheckTerms& terms, const CheckFacts& facts) {
@@ -55,9 +56,9 @@ Ruling rule_on(const Verdict& reported, const CheckTerms& terms, const CheckFact
 
   const bool is_shortened = found == counterexample && facts.shortened;
   const bool is_open = found == sufficient && facts.open && !facts.open->is_accepted;
-  const bool is_expected = terms.is_expected && terms.has_family;
+  const bool is_idle = facts.missing_work && facts.missing_work->is_run_idle;
   const bool is_promise = is_only_promised(found, terms);
-  const bool counted_none = has_counted_nothing(reported, terms);
+  const bool lacks_family = !terms.has_family && reported.holds && has_counted_nothing(reported, terms);
 
   // The first row that applies gives the ruling. A check passes only with `sufficient`, or with an acceptance.
   struct Row {
@@ -67,21 +68,24 @@ Ruling rule_on(const Verdict& reported, const CheckTerms& terms, const CheckFact
   };
   const Row rows[] = {
       {is_undecided, inconclusive},
-      {is_shortened && terms.is_expected, bound_shortened, Acceptance::expected},
+      {is_shortened && terms.may_be_untested, bound_shortened, Acceptance::expected},
       {is_shortened, bound_shortened},
       {found == counterexample, counterexample},
 
-      {is_open && !terms.is_expected, work_open},
+      {is_idle && terms.may_be_untested, std::max(found, nothing), Acceptance::expected},
+      {is_idle, std::max(found, nothing)},
+
+      {is_open && facts.open->is_served_at_capacity, sufficient},
+      {is_open && terms.may_be_untested, work_open, Acceptance::expected},
+      {is_open, work_open},
       {found == sufficient, sufficient},
 
       {is_promise && saw_only_unserved_work(reported, terms, found), found},
       {is_promise && facts.is_run_untested, found},
       {is_promise, found, Acceptance::only_promised},
 
-      {counted_none && is_expected, found, Acceptance::expected},
-      {counted_none && reported.holds && !terms.has_family, found, Acceptance::family_absent},
-      {is_expected && found == service_stopped, found, Acceptance::expected_despite_stop},
-      {is_expected, found, Acceptance::expected},
+      {terms.may_be_untested && terms.has_family, found, Acceptance::expected},
+      {lacks_family && !terms.needs_evidence, found, Acceptance::family_absent},
       {true, found},
   };
   const Row& row = *std::ranges::find_if(rows, &Row::applies);
@@ -107,7 +111,7 @@ CheckState Ruling::state() const {
 }
 
 CheckState Ruling::stored_state() const {
-  const bool is_marked = acceptance_ == Acceptance::only_promised || acceptance_ == Acceptance::expected_despite_stop;
+  const bool is_marked = acceptance_ == Acceptance::only_promised || acceptance_ == Acceptance::expected;
   return is_marked ? CheckState::vacuous : state();
 }
 

@@ -24,24 +24,24 @@ enum class CheckFinding : std::uint8_t {
   service_stopped,  ///< The system has stopped serving, and no bound has passed yet.
   counterexample,
   bound_shortened,  ///< Work has missed a bound only because `stop_at` has shortened it.
-  work_open,        ///< The property held so far, but the end of the run has left most of the work undecided.
+  work_open,        ///< The property held so far, but the end of the run has left decisive work open.
 };
 
 /// The reason for which a check passes without sufficient evidence.
 enum class Acceptance : std::uint8_t {
   none,
-  expected,               ///< The scenario's `expect` names the check as passing.
-  expected_despite_stop,  ///< It does so, and the service has stopped, which gives a warning.
-  only_promised,          ///< The scenario does not list the check, and other checks have evidence.
-  family_absent,          ///< No agent runs a protocol of the checker's family, which gives a warning.
+  expected,       ///< The scenario's `expect` names the check as `untested`.
+  only_promised,  ///< The scenario does not list the check, and other checks have evidence.
+  family_absent,  ///< No agent runs a protocol of the checker's family, which gives a warning.
 };
 
 /// What the scenario and the checker's traits say. The defaults describe a listed check that nothing excuses.
 struct CheckTerms {
-  bool is_promised = false;  ///< A component promises the check, and the scenario does not list it.
-  bool is_expected = false;  ///< `expect` names the check as passing.
-  bool has_family = true;    ///< Some agent runs a protocol or layer of the checker's family.
-  bool has_subject = true;   ///< It is false if no agent can have emitted an event for the checker.
+  bool is_promised = false;      ///< A component promises the check, and the scenario does not list it.
+  bool needs_evidence = false;   ///< `expect` names the check as `pass`.
+  bool may_be_untested = false;  ///< `expect` names the check as `untested`.
+  bool has_family = true;        ///< Some agent runs a protocol or layer of the checker's family.
+  bool has_subject = true;       ///< It is false if no agent can have emitted an event for the checker.
   PropertyKind property = PropertyKind::undeclared;
   bool examines_faults = false;  ///< The checker's cases are faults and repairs, and not units of work.
 };
@@ -66,13 +66,24 @@ struct ShortenedViolation {
   Time decided_at{};  ///< A run of this length would decide the check.
 };
 
-/// Work that a liveness check has left undecided: most units of one kind, or all that one owner waits for.
+/// Work that a liveness check has left undecided: most units of one kind, all units that followed a fault, or all that
+/// one owner waits for.
 struct OpenWork {
   std::string kind{};  ///< It is empty if only the owner is starved.
   std::uint64_t open = 0, offered = 0;
   std::string starved_owner{};
+  std::optional<Time> unrecovered_fault{};  ///< A fault first acted then, and no later offer has completed.
+  bool is_overloaded = false;               ///< The backlog grew under a load that lasted until the end of the run.
+  /// The system was overloaded, a capacity limited it, and it served its oldest work until the end.
+  bool is_served_at_capacity = false;
   /// The scenario states the warning about open work, or its faults are generated and may act until the end.
   bool is_accepted = false;
+};
+
+/// A run in which nothing has offered work.
+struct MissingWork {
+  bool is_run_idle = false;  ///< Nothing else has happened either.
+  std::string remedy{};      ///< It names the group or option that would offer work, and is empty if none is known.
 };
 
 /// What the run adds to the checker's verdict.
@@ -84,6 +95,7 @@ struct CheckFacts {
   std::optional<UnservedWork> unserved{};
   std::optional<ShortenedViolation> shortened{};
   std::optional<OpenWork> open{};
+  std::optional<MissingWork> missing_work{};
 
   // The other facts only choose the advice for a check that is untested.
   Time end = kStartOfRun;
@@ -104,7 +116,7 @@ class Ruling {
   bool is_untested() const { return !is_proven() && !is_violated(); }
   /// Returns `holds` for every check that passes.
   CheckState state() const;
-  /// Returns the `state` of the results. It is also `vacuous` for a pass that is only promised, or despite a stop.
+  /// Returns the `state` of the results. It is also `vacuous` for a pass that is only promised, or is expected.
   CheckState stored_state() const;
   /// Returns true if a search counts the execution as one that did not test the check.
   bool is_untested_in_search() const;
@@ -126,7 +138,7 @@ CheckFinding finding_in(const Verdict& reported, const CheckTerms& terms, const 
 
 Ruling rule_on(const Verdict& reported, const CheckTerms& terms, const CheckFacts& facts);
 
-/// Returns true if the check fails, has a case that held, or is expected to pass without one. If no check of the
+/// Returns true if the check fails, has a case that held, or is expected to be untested. If no check of the
 /// scenario does, each gets the fact `is_run_untested`.
 bool is_reason_for_verdict(const Verdict& reported, const CheckTerms& terms, const CheckFacts& facts);
 

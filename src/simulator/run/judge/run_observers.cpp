@@ -17,6 +17,7 @@
 #include "simulator/run/judge/faults_after_work.hpp"
 #include "simulator/run/judge/instance_service.hpp"
 #include "simulator/run/judge/liveness_bounds.hpp"
+#include "simulator/run/judge/missing_work.hpp"
 #include "simulator/run/judge/plan_coverage.hpp"
 #include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/judge/undecided_checks.hpp"
@@ -219,6 +220,13 @@ MeasuredWork RunObservers::measure(const FinishedRun& finished, const Verdicts& 
   figures.performance = performance_->conclude(ledger, finished, figures.work_timing, figures.over_time, advisories);
   for (const auto& [name, outcome] : outcomes_) clear_unknown_latencies(name, *outcome, result.end, figures);
   return {std::move(figures), std::move(ledger), std::move(instances.work), std::move(outcome_notes)};
+}
+
+void RunObservers::add_facts_of_work(const FinishedRun& finished, const MeasuredWork& measured,
+                                     Verdicts& verdicts) const {
+  const std::vector<FaultOnset> onsets = coverage_.onsets(finished.result);
+  add_open_work(finished, {measured.figures, measured.ledger, scope_.roster(), onsets}, verdicts.checks);
+  add_missing_work(finished, measured.figures, verdicts);
 }
 
 RunExplanation RunObservers::explain(const FinishedRun& finished, const Verdicts& verdicts,

@@ -55,6 +55,8 @@ class RunObservers {
   Verdicts conclude_checks(const FinishedRun& finished);
   /// Also writes the files.
   MeasuredWork measure(const FinishedRun& finished, const Verdicts& verdicts, const OutcomeFiles& files);
+  /// Gives the checks the facts that are known only once the work is measured, and so new rulings.
+  void add_facts_of_work(const FinishedRun& finished, const MeasuredWork& measured, Verdicts& verdicts) const;
   RunExplanation explain(const FinishedRun& finished, const Verdicts& verdicts, const MeasuredWork& measured);
 
  private:

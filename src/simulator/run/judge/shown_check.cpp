@@ -65,8 +65,24 @@ ShownCheck describe_open_work(const OpenWork& work, const CheckResult& check, co
                      ? work.starved_owner + " waited in vain until the end, while others were served"
                      : fmt::format("{} of {} {} still open at the end", work.open,
                                    counted_work(work.offered, work.kind), work.offered == 1 ? "was" : "were");
-  if (cases.decided_at > check.facts().end) shown.detail += "; " + deciding_end_text(cases.decided_at, check.facts());
+  if (work.unrecovered_fault)
+    shown.detail += fmt::format(", and nothing that was offered after the fault at {} has completed",
+                                rounded(*work.unrecovered_fault - kStartOfRun));
+
+  // The backlog of a load without an end grows with the run, so no `stop_at` alone would decide the check.
+  if (work.is_overloaded) {
+    shown.detail += "; the load lasts until the end, so give the workload a `duration` and leave out `stop_at`";
+  } else if (cases.decided_at > check.facts().end) {
+    shown.detail += "; " + deciding_end_text(cases.decided_at, check.facts());
+  }
   return shown;
+}
+
+/// The text of a checker that is content with an idle run would read like a pass, so it is left out.
+void describe_missing_work(const MissingWork& missing, const CheckResult& check, ShownCheck& shown) {
+  const bool is_content = finding_in(check.reported(), check.terms(), check.facts()) == CheckFinding::sufficient;
+  if (is_content) shown = {.judged = 0, .cases = CaseCounts(), .kind = "vacuous"};
+  shown.detail += (shown.detail.empty() ? "" : "; ") + missing_work_text(missing);
 }
 
 /// Returns true if the checker's text alone would read like a pass. A check that is only promised has its own line.
@@ -103,7 +119,13 @@ ShownCheck describe(const CheckResult& check) {
   if (facts.unserved && !facts.unserved->uncounted.empty()) shown.detail = facts.unserved->uncounted;
   if (needs_vacuous_prefix(check, shown.detail)) shown.detail.insert(0, kVacuousPrefix);
   if (finding == CheckFinding::service_stopped) describe_service_stop(facts, cases, shown);
+  if (facts.missing_work) describe_missing_work(*facts.missing_work, check, shown);
   return shown;
+}
+
+std::string missing_work_text(const MissingWork& missing) {
+  const std::string finding = missing.is_run_idle ? "nothing happened in this run" : "nothing offered work";
+  return missing.remedy.empty() ? finding : fmt::format("{}; {}", finding, missing.remedy);
 }
 
 std::string unjudged_cases_text(const CaseCounts& cases) {
@@ -117,9 +139,6 @@ std::string unjudged_cases_text(const CaseCounts& cases) {
 
 std::optional<Advisory> acceptance_warning(const CheckResult& check) {
   const std::string& name = check.name();
-  if (check.ruling().acceptance() == Acceptance::expected_despite_stop)
-    return Advisory("untested_check", fmt::format("`{}` is untested, because the system has stopped serving", name),
-                    {{"check", name}});
   if (check.ruling().acceptance() != Acceptance::family_absent) return std::nullopt;
 
   const std::string_view family = find_component(CheckerKind::kName, name)->family;

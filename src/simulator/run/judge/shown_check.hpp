@@ -21,6 +21,9 @@ struct ShownCheck {
 
 ShownCheck describe(const CheckResult& check);
 
+/// Returns the sentence that all checks of a run without work share.
+std::string missing_work_text(const MissingWork& missing);
+
 /// Returns a text such as "12 cases checked, 2 undecided at the end". It is empty if no case is excused or undecided.
 std::string unjudged_cases_text(const CaseCounts& cases);
 

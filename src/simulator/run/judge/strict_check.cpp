@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/component.hpp"
 #include "core/text/wording.hpp"
 #include "simulator/run/results/report.hpp"
 #include "simulator/scenario/expectations/expect_advice.hpp"
@@ -18,6 +19,15 @@ namespace {
 
 bool is_undecided_for_open_work(const CheckResult& check) {
   return check.ruling().finding() == CheckFinding::work_open;
+}
+
+/// Returns true for an untested check that its author may have meant to accept: `expect` names it as `pass`, or it is
+/// the user's own and has had no case in a run that did something.
+bool may_be_meant_as_untested(const CheckResult& check) {
+  if (check.state() != CheckState::vacuous || check.facts().missing_work) return false;
+  const ComponentInfo* checker = find_component(CheckerKind::kName, check.name());
+  const bool is_users = checker && !checker->built_in && check.ruling().finding() == CheckFinding::nothing;
+  return check.terms().needs_evidence || is_users;
 }
 
 /// Gives the line of `expect` that accepts the run.
@@ -36,7 +46,8 @@ Advisory unstated_warnings_note(const Report& report, std::string_view reason) {
   // The warning about open work accepts an undecided check too, but a single starved agent need not cause it.
   std::vector<std::string> undecided;
   for (const CheckResult& check : report.verdicts.checks)
-    if (is_undecided_for_open_work(check) && !contains(runs.front(), "incomplete_work"))
+    if (is_undecided_for_open_work(check) ? !check.passes() && !contains(runs.front(), "incomplete_work")
+                                          : may_be_meant_as_untested(check))
       undecided.push_back(check.name());
   if (!undecided.empty()) advice.set_checks({}, undecided);
 
@@ -92,7 +103,8 @@ void add_warning_check(Report& report) {
   }
 
   const auto is_acceptable = [](const CheckResult& check) {
-    return check.passes() || is_warning_check(check.name()) || is_undecided_for_open_work(check);
+    return check.passes() || is_warning_check(check.name()) || is_undecided_for_open_work(check) ||
+           may_be_meant_as_untested(check);
   };
   if (report.passed() || !std::ranges::all_of(checks, is_acceptable)) return;
 

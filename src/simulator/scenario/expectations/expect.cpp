@@ -6,17 +6,30 @@
 #include <fstream>
 #include <iterator>
 
+#include "core/variants.hpp"
 #include "simulator/scenario/document/include.hpp"
+#include "simulator/scenario/expectations/advisory_kinds.hpp"
 #include "simulator/scenario/expectations/failing_warnings.hpp"
 #include "simulator/scenario/expectations/known_results.hpp"
+#include "simulator/scenario/expectations/stated_warnings.hpp"
 #include "simulator/scenario/schema/choices.hpp"
 
 namespace conclave {
 
+enum class ExpectedCheckVerdict : std::uint8_t { pass, fail, untested };
+
+template <>
+struct Choices<ExpectedCheckVerdict> {
+  static constexpr std::pair<ExpectedCheckVerdict, std::string_view> kNames[] = {
+      {ExpectedCheckVerdict::pass, "pass"},
+      {ExpectedCheckVerdict::fail, "fail"},
+      {ExpectedCheckVerdict::untested, "untested"}};
+};
+
 namespace {
 
 struct CheckTerms {
-  ExpectedVerdict verdict = ExpectedVerdict::pass;
+  ExpectedCheckVerdict verdict = ExpectedCheckVerdict::pass;
   std::string says;
 };
 
@@ -31,10 +44,11 @@ void read_check(const Value::Entry& entry, Expect& expect, Diagnostics& diagnost
   CheckTerms terms;
   if (entry.value.is_map()) {
     check_params().read(entry.value, &terms, diagnostics);
-  } else if (const auto verdict = ParamType<ExpectedVerdict>::read(entry.value, diagnostics)) {
+  } else if (const auto verdict = ParamType<ExpectedCheckVerdict>::read(entry.value, diagnostics)) {
     terms.verdict = *verdict;
   }
-  expect.checks.push_back({entry.key, terms.verdict == ExpectedVerdict::pass, terms.says});
+  expect.checks.push_back({entry.key, terms.verdict != ExpectedCheckVerdict::fail, terms.says,
+                           terms.verdict == ExpectedCheckVerdict::untested});
 }
 
 Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
@@ -46,6 +60,25 @@ Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
   return expect;
 }
 
+/// A component in C++ can give kinds of its own, which it does not declare. So a program with one accepts any kind.
+void refuse_unknown_warnings(const Expect& expect, const Value& written, Diagnostics& diagnostics) {
+  const auto is_users = [](const ComponentInfo& component) {
+    return component.source.empty() && (!component.built_in || original_of(component.name) != component.name);
+  };
+  if (!expect.warnings || std::ranges::any_of(all_components(), is_users)) return;
+
+  std::vector<std::string> known{std::string(kOtherAdvisory)};
+  for (const AdvisoryKind& kind : advisory_kinds()) known.emplace_back(kind.name);
+
+  for (const std::string& kind : stated_warning_kinds(expect)) {
+    if (contains(known, kind)) continue;
+    const std::string meant = nearest(kind, known);
+    diagnostics.error(place_of(written, "warnings"), fmt::format("unknown kind of warning `{}`", kind),
+                      meant.empty() ? std::string("`conclave explain --reference advisories` lists the kinds")
+                                    : fmt::format("did you mean `{}`?", meant));
+  }
+}
+
 }  // namespace
 
 const ParamTable& ExpectSection::params() {
@@ -55,8 +88,9 @@ const ParamTable& ExpectSection::params() {
           .add("because", &ExpectSection::because,
                "reason for an expected failure; required if a check is expected to fail")
           .add("checks", &ExpectSection::checks,
-               "expected verdicts: `NAME: pass`, `NAME: fail`, or `NAME: { verdict: fail, says: TEXT }`, where the "
-               "checker's message must contain TEXT")
+               "expected verdicts: `NAME: pass`, which needs evidence; `NAME: untested`, which accepts a check with or "
+               "without it; `NAME: fail`; or `NAME: { verdict: fail, says: TEXT }`, where the checker's message must "
+               "contain TEXT")
           .add("values", &ExpectSection::values,
                "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a bound such as "
                "`\"< 3s\"`, a range such as `1ms..2ms` or `10..`, or `{ value: 1450, tolerance: 2% }`")
@@ -81,6 +115,16 @@ bool Expect::names_failure_of(const std::string& check) const {
   return std::ranges::any_of(checks, [&](const ExpectedCheck& each) { return each.name == check && !each.holds; });
 }
 
+bool Expect::names_pass_of(const std::string& check) const {
+  return std::ranges::any_of(
+      checks, [&](const ExpectedCheck& each) { return each.name == check && each.holds && !each.may_be_untested; });
+}
+
+bool Expect::accepts_untested(const std::string& check) const {
+  return std::ranges::any_of(checks,
+                             [&](const ExpectedCheck& each) { return each.name == check && each.may_be_untested; });
+}
+
 void check_expect(Draft& draft) {
   if (!draft.section.expect) return;
   const Expect expect = read_expect(*draft.section.expect, draft.diagnostics);
@@ -90,7 +134,6 @@ void check_expect(Draft& draft) {
   bool fails = expect.passes == false;
   for (const ExpectedCheck& check : expect.checks) {
     fails = fails || !check.holds;
-    if (check.holds) draft.scenario.expected_to_pass.push_back(check.name);
     if (contains(names, check.name) || (check.name == kMistakeCheck && !check.holds)) continue;
     draft.diagnostics.error(place_of(*written.find("checks"), check.name),
                             fmt::format("`{}` is not among the checks of this scenario", check.name),
@@ -99,6 +142,7 @@ void check_expect(Draft& draft) {
   for (const ExpectedValue& value : expect.values)
     if (const auto absence = absence_of(look_up_result(value.path), draft.scenario); absence && absence->misspelt)
       draft.diagnostics.error(place_of(*written.find("values"), value.path), absence->problem, absence->hint);
+  refuse_unknown_warnings(expect, written, draft.diagnostics);
   if (fails && expect.passes == true)
     draft.diagnostics.error(place_of(written, "verdict"), "`pass` can never match, because a check is expected to fail",
                             "expected `fail`");

@@ -1,5 +1,5 @@
 // `expect`: what a scenario is there to show, so that `conclave test` can tell whether it still does. A run uses only
-// the checkers that it lists as passing, which may be vacuous, and the warnings, which `strict` accepts.
+// the checks that it names as `pass` or `untested`, and the warnings, which `strict` accepts.
 #pragma once
 
 #include <filesystem>
@@ -17,7 +17,8 @@ namespace conclave {
 struct ExpectedCheck {
   std::string name;
   bool holds = true;
-  std::string says;  ///< a part of its words; empty for any
+  std::string says;              ///< a part of its words; empty for any
+  bool may_be_untested = false;  ///< It holds, but it needs no evidence.
 };
 
 struct Expect {
@@ -29,6 +30,9 @@ struct Expect {
   std::uint32_t variations = 0;                      ///< of the faults, which must violate no check either
 
   bool names_failure_of(const std::string& check) const;
+  /// Returns true if the check must pass with evidence.
+  bool names_pass_of(const std::string& check) const;
+  bool accepts_untested(const std::string& check) const;
 };
 
 /// Judges the section as it is written. Requires the scenario's checks.

@@ -30,8 +30,11 @@ void ExpectAdvice::set_checks(const std::vector<std::string>& violated, const st
   Value checks = written ? *written : Value::map();
   for (const std::string& name : violated)
     if (!checks.find(name)) checks.set(name, Value::scalar("fail"));
-  for (const std::string& name : vacuous)
-    if (!checks.find(name)) checks.set(name, Value::scalar("pass"));
+  for (const std::string& name : vacuous) {
+    const Value* stated = checks.find(name);
+    const Value* verdict = stated && stated->is_map() ? stated->find("verdict") : stated;
+    if (!verdict || verdict->text != "fail") checks.set(name, Value::scalar("untested"));
+  }
 
   std::erase_if(section_.entries, [&](const Value::Entry& entry) {
     return (entry.key == "verdict" && entry.value.text == "fail") || (entry.key == "variations" && !violated.empty());

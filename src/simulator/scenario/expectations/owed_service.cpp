@@ -115,7 +115,6 @@ std::vector<OwedService> owed_services(const Scenario& scenario) {
 
   std::vector<OwedService> all;
   for (auto& [key, service] : found) {
-    if (std::ranges::count(scenario.expected_to_pass, scenario.checks[service.check].name) > 0) continue;
     const InstancesByGroup& instances = families.at(service.family);
     service.groups = instances.groups_with(service.owner);
     service.servers = servers_of_service(service, scenario);

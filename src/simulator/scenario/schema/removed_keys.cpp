@@ -13,6 +13,7 @@
 #include "core/params.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/expectations/promised_checks.hpp"
+#include "simulator/scenario/expectations/stated_warnings.hpp"
 #include "simulator/scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -29,7 +30,7 @@ struct RemovedKey {
 constexpr RemovedKey kRemovedKeys[] = {
     {"merge_checks", "agents", "true", "remove it; to run only the listed checks, set `promised_checks: false`"},
     {"inconclusive_checks", "agents", "fail",
-     "remove it, and name each check that may stay untested in `expect: { checks: { NAME: pass } }`"},
+     "remove it, and name each check that may stay untested in `expect: { checks: { NAME: untested } }`"},
     {"derived_waits", "agents", "actual", "remove it; for a longer wait, state the check's `within`, or `stop_at`"},
     {"random_streams", "agents", "by_name", "remove it; the runs get other random numbers"},
     {"marked_work", "deltas", "true", "remove it, and state a `within` that suits your protocol's own work too"},
@@ -40,6 +41,18 @@ constexpr RemovedKey kRemovedKeys[] = {
     {"demote_managers", "switch_roles", "true", "remove it; the root always demotes a manager that nobody can hear"},
     {"single_computation", "switch_roles", "", ""},
 };
+
+// clang-format off
+/// Earlier releases gave these kinds, so their stored runs, sweeps and counterexamples can name them.
+constexpr std::string_view kFormerWarnings[] = {
+    "ambiguous_position", "bidders_tied", "bypassing_library", "default_scale", "empty_selection", "empty_zones",
+    "events_while_waiting", "expired_within_bound", "faster_edition", "idle_providers", "idle_sampled_fault",
+    "ignored_seed", "invalid_condition", "lost_option", "mismatched_condition", "no_operations", "no_promises",
+    "no_workload", "overloaded_host_link", "overloaded_link", "placeholder_tokens", "real_file_changed", "renamed_unit",
+    "same_deadline", "sent_after_crash", "session_limit", "signing_cost", "transfers_without_tcp", "truncated_replies",
+    "unfinished_application", "unhashed_input", "unlisted_module", "unmatched_column", "unmodelled_limit",
+    "unsynced_files_kept", "untested_check", "unused_cores", "unused_disk"};
+// clang-format on
 
 /// Null unless the table has lost this key. A user's component can declare an option of the same name.
 const RemovedKey* removed_key_of(const ParamTable& table, std::string_view name) {
@@ -123,11 +136,24 @@ void drop_flow_above(Value& document, Diagnostics& diagnostics) {
   network->entries.erase(entry);
 }
 
+void drop_former_warnings(Value& document) {
+  Value* expect = document.find("expect");
+  Value* warnings = expect ? expect->find("warnings") : nullptr;
+  if (!warnings) return;
+
+  std::erase_if(warnings->items, [](const Value& entry) {
+    std::string_view kind = entry.text;
+    if (kind.starts_with(kOptionalWarning)) kind.remove_prefix(kOptionalWarning.size());
+    return std::ranges::count(kFormerWarnings, kind) > 0;
+  });
+}
+
 }  // namespace
 
 void drop_removed_keys(Value& document, Diagnostics& diagnostics) {
   drop_edition(document, diagnostics);
   drop_flow_above(document, diagnostics);
+  drop_former_warnings(document);
   drop_keys_of_table(document, ScenarioSection::params(), diagnostics);
 
   drop_keys_of_list(document.find("agents"), ProtocolKind::kName, diagnostics);

@@ -323,7 +323,7 @@ class RunSummary {
         full_(full),
         abridgement_(abridgement) {
     for (const CheckResult& check : report.verdicts.checks)
-      if (has_own_line(check)) width_ = std::max(width_, check.name().size());
+      if (has_own_line(check) && !shares_line(check)) width_ = std::max(width_, check.name().size());
     for (const WorkCount& work : report.measurements.work) width_ = std::max(width_, work.kind.size());
   }
 
@@ -340,9 +340,9 @@ class RunSummary {
 
     std::string out;
     for (std::size_t i = 0; i < report_.verdicts.checks.size(); i++)
-      if (const CheckResult& check = report_.verdicts.checks[i]; check.state() != CheckState::holds)
+      if (const CheckResult& check = report_.verdicts.checks[i]; !check.passes() && !shares_line(check))
         out += check_lines(check, i);
-    return out + findings_text(report_, lines_, style_, causes_most());
+    return out + checks_without_work() + findings_text(report_, lines_, style_, causes_most());
   }
 
  private:
@@ -364,6 +364,24 @@ class RunSummary {
   bool has_own_line(const CheckResult& check) const {
     if (passes_as_promise(check)) return false;
     return full_ || !check.ruling().is_proven() || !check.reported().subject.events.empty() || has_few_cases(check);
+  }
+
+  /// The checks that fail because nothing offered work have one reason, which the short summary gives once.
+  bool shares_line(const CheckResult& check) const {
+    return !full_ && check.facts().missing_work && check.state() == CheckState::vacuous;
+  }
+
+  std::string checks_without_work() const {
+    const std::vector<CheckResult>& checks = report_.verdicts.checks;
+    const auto shares = [this](const CheckResult& check) { return shares_line(check); };
+    const auto first = std::ranges::find_if(checks, shares);
+    if (first == checks.end()) return {};
+
+    const auto count = std::ranges::count_if(checks, shares);
+    const std::string names = count == 1 ? first->name() : counted(count, "check");
+    return lines_.wrapped(fmt::format("  {} {:<{}}  ", style_.red("?"), names, width_), width_ + 6,
+                          "untested: " + missing_work_text(first->facts().missing_work.value_or(MissingWork())),
+                          LineBreaks::between_words);
   }
 
   std::string heading() const {
@@ -402,9 +420,10 @@ class RunSummary {
     std::string out = report_.verdicts.checks.empty() ? "  no checks: the scenario lists none\n" : "", untested;
     for (std::size_t i = 0; i < report_.verdicts.checks.size(); i++) {
       const CheckResult& check = report_.verdicts.checks[i];
-      if (has_own_line(check)) (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
+      if (!has_own_line(check) || shares_line(check)) continue;
+      (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
     }
-    return out + untested;
+    return out + untested + checks_without_work();
   }
 
   /// An exception in a checker fails two checks with one text, and `strict` quotes a warning that has its own line.

@@ -195,7 +195,7 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   if (!written.vacuous.empty() && !survey.vacuous.empty())
     throw UserError(fmt::format(
         "{}: the scenario fails without a search, because a check is untested: `{}`\n      = give the check something "
-        "to examine, remove it, or name it under `expect: checks`",
+        "to examine, remove it, or name it as `untested` under `expect: checks`",
         file, join_text(written.vacuous, "`, `")));
   for (const std::string& check : written.vacuous)
     survey.warnings.push_back(fmt::format("`conclave run` fails the scenario, because `{}` is untested there", check));

@@ -113,7 +113,7 @@ std::vector<Value> faults_in(const Value& document) {
 void expect_no_violation(Value& document, const std::string& check) {
   Value expect = accepted_warnings_of(document);
   Value checks = Value::map();
-  checks.set(check, Value::scalar("pass"));
+  checks.set(check, Value::scalar("untested"));
   if (check != kMistakeCheck) expect.set("checks", std::move(checks));
 
   // The key also tells a run that these faults need not act.
@@ -147,7 +147,7 @@ Value expect_pass(Value document) {
   Value may_be_vacuous = Value::map();
   if (const Value* checks = document.find("checks"))
     for (const Value& check : checks->items)
-      may_be_vacuous.set(check.is_map() ? check.entries.front().key : check.text, Value::scalar("pass"));
+      may_be_vacuous.set(check.is_map() ? check.entries.front().key : check.text, Value::scalar("untested"));
 
   Value& expect = *document.find("expect");
   std::erase_if(expect.entries, [](const Value::Entry& entry) {
