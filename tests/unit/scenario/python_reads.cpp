@@ -70,6 +70,10 @@ TEST_CASE("a value from the shell is replaced by the name of its variable") {
   values.add("DEBUG", "1");
   CHECK(values.replaced_in("made/up+1, made/up+12 and ?key=made%2Fup%2B1") == "$KEY, $LONGER and ?key=$KEY");
   CHECK_FALSE(values.occur_in("exit code 1"));
+
+  values.add("URL", "db://a b/c");
+  CHECK(values.referenced_in("made/up+1/made%2Fup%2B1") == "${KEY}/${KEY:query}");
+  CHECK(values.referenced_in("db:/a b/c and db%3A%2F%2Fa%20b%2Fc") == "${URL:normal} and ${URL:segment}");
 }
 
 }  // namespace conclave

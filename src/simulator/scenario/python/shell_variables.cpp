@@ -7,6 +7,7 @@
 #include <cctype>
 #include <filesystem>
 #include <utility>
+#include <vector>
 
 namespace conclave {
 
@@ -41,8 +42,19 @@ std::string with_each_replaced(std::string text, const std::string& old_part, co
   return text;
 }
 
-std::string reference_to_variable(const std::string& name) {
-  return fmt::format("${{{}}}", name);
+/// Returns each form in which a text can hold the value, after the reference that stands for this form.
+std::vector<std::pair<std::string, std::string>> forms_of_value(const std::string& name, const std::string& value) {
+  const auto reference = [&](std::string_view encoding) { return fmt::format("${{{}{}}}", name, encoding); };
+
+  // Code can take any value for a path, whose slashes are then merged.
+  std::string normal = std::filesystem::path(value).lexically_normal();
+  if (normal.ends_with('/')) normal.pop_back();
+
+  return {{reference(""), value},
+          {reference(":query"), as_in_url(value, "-._~", "+")},
+          {reference(":path"), as_in_url(value, "-._~/", "%20")},
+          {reference(":segment"), as_in_url(value, "-._~", "%20")},
+          {reference(":normal"), normal}};
 }
 
 }  // namespace
@@ -56,42 +68,38 @@ void ConcealedValues::add(const std::string& name, const std::string& value) {
   if (value.size() < kConcealedBytesMin || (value.starts_with('/') && std::filesystem::is_directory(value, failed)))
     return;
 
-  // A query and a path have different encodings.
-  for (const std::string& form : {value, as_in_url(value, "-._~", "+"), as_in_url(value, "-._~/", "%20")})
-    names_.try_emplace(form, name);
+  for (const auto& [reference, form] : forms_of_value(name, value))
+    if (form.size() >= kConcealedBytesMin) origins_.try_emplace(form, Origin{'$' + name, reference});
 }
 
 bool ConcealedValues::occur_in(std::string_view text) const {
-  return std::ranges::any_of(names_, [&](const auto& each) { return text.find(each.first) != std::string_view::npos; });
+  return std::ranges::any_of(origins_,
+                             [&](const auto& each) { return text.find(each.first) != std::string_view::npos; });
 }
 
 std::string ConcealedValues::replaced_in(std::string_view text) const {
+  return substituted(text, &Origin::name);
+}
+
+std::string ConcealedValues::referenced_in(std::string_view path) const {
+  return substituted(path, &Origin::reference);
+}
+
+std::string ConcealedValues::substituted(std::string_view text, std::string Origin::*replacement) const {
   if (!occur_in(text)) return std::string(text);
 
   std::string replaced;
   while (!text.empty()) {
-    const auto found = std::ranges::find_if(names_, [&](const auto& each) { return text.starts_with(each.first); });
-    if (found == names_.end()) {
+    const auto found = std::ranges::find_if(origins_, [&](const auto& each) { return text.starts_with(each.first); });
+    if (found == origins_.end()) {
       replaced += text.front();
       text.remove_prefix(1);
     } else {
-      replaced += '$' + found->second;
+      replaced += found->second.*replacement;
       text.remove_prefix(found->first.size());
     }
   }
   return replaced;
-}
-
-std::string ConcealedValues::referenced_in(std::string path) const {
-  const std::string original = path;
-  for (const auto& [value, name] : names_) {
-    if (path.find(value) == std::string::npos) continue;
-
-    // An encoded value, or one that is part of another variable's name, could not be restored.
-    std::string referenced = with_each_replaced(path, value, reference_to_variable(name));
-    if (with_shell_values(referenced) == original) path = std::move(referenced);
-  }
-  return path;
 }
 
 bool refers_to_shell(std::string_view path) {
@@ -100,8 +108,11 @@ bool refers_to_shell(std::string_view path) {
 
 std::string with_shell_values(std::string path) {
   if (!refers_to_shell(path)) return path;
-  for (const auto& [name, value] : shell_variables())
-    path = with_each_replaced(std::move(path), reference_to_variable(name), value);
+  for (const auto& [name, value] : shell_variables()) {
+    if (path.find("${" + name) == std::string::npos) continue;
+    for (const auto& [reference, form] : forms_of_value(name, value))
+      path = with_each_replaced(std::move(path), reference, form);
+  }
   return path;
 }
 

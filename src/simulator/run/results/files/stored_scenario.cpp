@@ -12,6 +12,7 @@
 #include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_application.hpp"
 #include "simulator/scenario/python/python_reads.hpp"
+#include "simulator/scenario/python/shell_variables.hpp"
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/results/run_folder.hpp"
 
@@ -222,13 +223,13 @@ void StoredScenario::note_withheld(const Bundle& files, std::string_view reason)
   for (const fs::path& file : files) names.push_back(file.filename());
   notes_.push_back({"input_not_copied",
                     fmt::format("the result folder has no copy of {}: {}", first_file_names(names), reason),
-                    {{"file", files.begin()->string()}}});
+                    {{"file", concealed_values().replaced_in(files.begin()->native())}}});
 }
 
 void StoredScenario::note_missing(const fs::path& file, const std::string& reason) {
-  notes_.push_back({"input_not_copied",
-                    fmt::format("the result folder has no copy of `{}`: {}", file.string(), reason),
-                    {{"file", file.string()}}});
+  const std::string name = concealed_values().replaced_in(file.native());
+  notes_.push_back(
+      {"input_not_copied", fmt::format("the result folder has no copy of `{}`: {}", name, reason), {{"file", name}}});
 }
 
 void StoredScenario::write_copies(const fs::path& folder) const {
