@@ -1,6 +1,7 @@
 """A power failure undoes the writes of an application that no sync has covered, and a sync takes the time of its disk."""
 
 import json
+import mmap
 import textwrap
 import unittest
 
@@ -100,6 +101,17 @@ class PowerFailures(ApplicationTest):
             """
         states = [{"compiled": "1", "mapped": "Ab"}, {"compiled": "12", "mapped": "Ab"}, {"compiled": "12", "mapped": "AB"}]
         self.assert_found(states, body, *(stop(agents=f"node[{keeps}]", keeps=keeps) for keeps in range(3)))
+
+    def test_a_partial_flush_syncs_only_its_pages(self):
+        page = mmap.PAGESIZE
+        self.assert_found([{"a": "a" * page + "B".ljust(page, "a") + "a" * page}], """
+            write("a", "a" * 3 * mmap.PAGESIZE, syncs=True)
+            write("a", "lost", "r+")
+            view = mmap.mmap(os.open("a", os.O_RDWR), 2 * mmap.PAGESIZE, offset=mmap.PAGESIZE)
+            view[::mmap.PAGESIZE] = b"BC"
+            view.flush(0, 1)
+            view[0] = ord("X")
+            """, stop(keeps=0))
 
     def test_a_new_file_does_not_get_the_synced_content_of_a_removed_one(self):
         self.assert_found([{"new": ""}], """

@@ -11,6 +11,7 @@ Every method requires _open_files.copying(), except the two that the simulator c
 
 import contextlib
 import dataclasses
+import io
 import itertools
 import os
 import posix
@@ -33,6 +34,7 @@ class _Write(NamedTuple):
     number: int  # it orders the writes to all files
     offset: int
     data: bytes | None  # None sets the size to `offset`
+    is_synced: bool = False  # The sync of a part of the file has made it durable, unlike the writes before it.
 
 
 @dataclasses.dataclass
@@ -55,7 +57,7 @@ class _File:
         if isinstance(self.synced, str):
             return None
         size = len(self.synced)
-        for _, offset, data in self.writes:
+        for _, offset, data, _ in self.writes:
             size = offset if data is None else max(size, offset + len(data))
         return size
 
@@ -73,7 +75,7 @@ class _File:
 
 
 def _apply(writes: list[_Write], content: bytearray) -> None:
-    for _, offset, data in writes:
+    for _, offset, data, _ in writes:
         content += bytes(max(0, offset - len(content)))
         content[offset:None if data is None else offset + len(data)] = data or b""
 
@@ -236,14 +238,23 @@ class UnsyncedWrites:
     def _put(self, path: str, file: _File) -> None:
         inode = posix.lstat(path).st_ino
         self._take_synced_copy(inode)  # it describes an earlier file
+        self._take_synced_parts(inode)
         self._files[inode] = file
 
-    def _take_synced_copy(self, inode: int) -> bytes | None:
-        if not (self.can_be_lost and posix.access(copy := f"{self._copies}/{inode}", os.F_OK)):
+    def _take_synced_copy(self, name: int | str) -> bytes | None:
+        if not (self.can_be_lost and posix.access(copy := f"{self._copies}/{name}", os.F_OK)):
             return None
         content = read_file(copy)
         posix.unlink(copy)
         return content
+
+    def _take_synced_parts(self, inode: int) -> list[_Write]:
+        """The sync of a part also makes the size of the file durable."""
+        parts, writes = io.BytesIO(self._take_synced_copy(f"{inode}.parts") or b""), []
+        while header := parts.readline():
+            size, offset, length = map(int, header.split())
+            writes += [_Write(next(self._numbers), size, None, True), _Write(next(self._numbers), offset, parts.read(length), True)]
+        return [each for each in writes if each.data != b""]
 
     def _file_at(self, path: str) -> _File | None:
         if not (status := self._status(path)):
@@ -257,6 +268,7 @@ class UnsyncedWrites:
             file = self._files[status.st_ino] = _File(copy or b"", is_database=is_database)
 
         file.size = status.st_size
+        file.writes += self._take_synced_parts(status.st_ino)
         if file.snapshot and file.snapshot.has_seen_checkpoint(path):
             file.snapshot = None
         return file
@@ -305,7 +317,7 @@ class UnsyncedWrites:
                 numbers, is_unseen = [file.snapshot.last_commit] if file.snapshot and file.snapshot.last_commit >= 0 else [], False
             else:
                 is_unseen = self._has_unseen_write(path, file)
-                numbers = [each.number for each in file.writes] + [next(self._numbers)] * is_unseen
+                numbers = [each.number for each in file.writes if not each.is_synced] + [next(self._numbers)] * is_unseen
             if numbers:
                 changed.append(_Changed(path, file, numbers, is_unseen))
         return changed

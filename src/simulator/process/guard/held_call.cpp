@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -194,15 +195,15 @@ std::optional<std::string> HeldCall::outside_contact() const {
   return contact("sent a real datagram to", reinterpret_cast<std::uintptr_t>(message.msg_name), message.msg_namelen);
 }
 
-std::vector<std::filesystem::path> HeldCall::synced_files() const {
-  if (is("msync") && (argument(2) & MS_SYNC) != 0) return mapped_files(argument(0), argument(1));
-  if (is("sync") || is("syncfs")) return {file_of_descriptor(AT_FDCWD)};
+std::vector<SyncedPart> HeldCall::synced_parts() const {
+  if (is("msync") && (argument(2) & MS_SYNC) != 0) return mapped_parts(argument(0), argument(1));
+  if (is("sync") || is("syncfs")) return {SyncedPart{file_of_descriptor(AT_FDCWD)}};
   if (!is("fsync") && !is("fdatasync")) return {};
 
   std::error_code ignored;
   const std::filesystem::path file = file_of_descriptor(static_cast<int>(argument(0)));
   if (!std::filesystem::is_regular_file(file, ignored)) return {};
-  return {file};
+  return {SyncedPart{file}};
 }
 
 std::filesystem::path HeldCall::file_opened_for_synced_writes() const {
@@ -240,19 +241,28 @@ std::filesystem::path HeldCall::file_of_descriptor(int descriptor) const {
   return std::filesystem::read_symlink(link, failed);
 }
 
-std::vector<std::filesystem::path> HeldCall::mapped_files(std::uint64_t address, std::uint64_t bytes) const {
+std::vector<SyncedPart> HeldCall::mapped_parts(std::uint64_t address, std::uint64_t bytes) const {
   constexpr int kHexadecimal = 16;
-  std::vector<std::filesystem::path> files;
+  const auto page_bytes = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  const std::uint64_t last_page_end = (address + bytes + page_bytes - 1) / page_bytes * page_bytes;
+  std::vector<SyncedPart> parts;
   std::ifstream mappings(fmt::format("/proc/{}/maps", thread()));
 
-  // A line begins with the range `START-END`, and ends with the path if the mapping has a file.
+  // A line begins with `START-END PERMISSIONS OFFSET`, and ends with the path if the mapping has a file.
   for (std::string line; std::getline(mappings, line);) {
-    const std::uint64_t start = std::stoull(line, nullptr, kHexadecimal);
-    const std::uint64_t end = std::stoull(line.substr(line.find('-') + 1), nullptr, kHexadecimal);
+    const auto number_at = [&](std::size_t at) -> std::uint64_t {
+      return std::stoull(line.substr(at), nullptr, kHexadecimal);
+    };
+    const std::uint64_t start = number_at(0);
+    const std::uint64_t from = std::max(start, address);
+    const std::uint64_t to = std::min(number_at(line.find('-') + 1), last_page_end);
     const std::size_t path = line.find('/');
-    if (start < address + bytes && address < end && path != std::string::npos) files.emplace_back(line.substr(path));
+    if (from >= to || path == std::string::npos) continue;
+
+    const std::uint64_t offset = number_at(line.find(' ', line.find(' ') + 1));
+    parts.push_back({line.substr(path), offset + from - start, to - from});
   }
-  return files;
+  return parts;
 }
 
 std::string HeldCall::text_at(std::uint64_t address) const {

@@ -11,6 +11,7 @@
 
 #include "simulator/process/guard/call_filter.hpp"
 #include "simulator/process/guard/change_rule.hpp"
+#include "simulator/process/guard/synced_copies.hpp"
 
 namespace conclave {
 
@@ -38,8 +39,8 @@ class HeldCall {
   /// the kernel and of the system's list of users are harmless.
   std::optional<std::string> outside_contact() const;
 
-  /// The files that the call syncs. A folder stands for the whole file system.
-  std::vector<std::filesystem::path> synced_files() const;
+  /// The parts of files that the call syncs.
+  std::vector<SyncedPart> synced_parts() const;
   /// The file that the call opens or writes with a flag such as O_DSYNC or RWF_DSYNC, or an empty path.
   std::filesystem::path file_opened_for_synced_writes() const;
   /// The entry that the call removes, or replaces by another file, or an empty path.
@@ -47,7 +48,7 @@ class HeldCall {
 
  private:
   std::filesystem::path file_of_descriptor(int descriptor) const;
-  std::vector<std::filesystem::path> mapped_files(std::uint64_t address, std::uint64_t bytes) const;
+  std::vector<SyncedPart> mapped_parts(std::uint64_t address, std::uint64_t bytes) const;
   std::string text_at(std::uint64_t address) const;
   std::optional<std::string> contact(const char* action, std::uint64_t address, std::uint64_t bytes) const;
 
