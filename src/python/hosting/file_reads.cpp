@@ -24,11 +24,12 @@ void conceal_variable(Arguments given) {
   if (found != shell_variables().end()) concealed_values().add(found->first, found->second);
 }
 
-/// The argument is a function that takes a path as bytes, and returns whether that file counts.
+/// The argument is a function that takes a question's kind and its path as bytes, and returns whether it counts.
 void note_files_of_libraries(Arguments given) {
   const Object counts = to_python(given[0]);
-  for (const auto& [file, use] : files_of_libraries())
-    if (counts(Bytes{file.native()}).as<bool>()) python_reads().note_library_use(file, use);
+  python_reads().adopt(reads_of_libraries(), [&](const Question& question) {
+    return counts(static_cast<int>(question.kind), Bytes{question.subject}).as<bool>();
+  });
 }
 
 const bool registered =

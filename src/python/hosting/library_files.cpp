@@ -10,7 +10,9 @@
 #include <cerrno>
 #include <cstdint>
 #include <cstring>
+#include <filesystem>
 #include <ios>
+#include <map>
 #include <mutex>
 #include <set>
 #include <span>
@@ -33,8 +35,8 @@ struct Replacement {
 struct State {
   std::map<std::string_view, Replacement> replacements;  ///< The key is the name of the symbol.
   std::set<std::pair<std::uintptr_t, std::string>> known_libraries;
-  std::mutex mutex;  ///< It protects `uses`, because a library can have threads.
-  std::map<std::filesystem::path, LibraryUse> uses;
+  std::mutex mutex;  ///< It protects `reads`, because a library can have threads.
+  PythonReads reads;
 };
 
 /// The state is never destroyed, because a library can open a file while the process exits.
@@ -43,25 +45,42 @@ State& state() {
   return *only;
 }
 
-/// Takes the arguments of openat().
-void note_open(int folder, const char* name, int flags) {
-  if (!name || *name == '\0' || (flags & (O_DIRECTORY | O_PATH)) != 0) return;
+/// Takes a path as openat() does, and calls `note` with the absolute one. The library must not see a new `errno`.
+template <class Note>
+void note_path(int folder, const char* name, const Note& note) {
+  if (!name || *name == '\0') return;
   const int earlier_error = errno;
 
   std::filesystem::path file = name;
   std::error_code failed;
   if (file.is_relative() && folder != AT_FDCWD)
     file = std::filesystem::read_symlink(fmt::format("/proc/self/fd/{}", folder), failed) / file;
-  file = std::filesystem::absolute(file, failed).lexically_normal();
+  if (!failed) file = std::filesystem::absolute(file, failed).lexically_normal();
 
   if (!failed) {
-    const LibraryUse first{.stamp = file_stamp(file)};
     const std::lock_guard lock(state().mutex);
-    LibraryUse& use = state().uses.try_emplace(file, first).first->second;
-    use.reads = use.reads || (flags & (O_WRONLY | O_TRUNC | O_EXCL)) == 0;
-    use.writes = use.writes || (flags & (O_WRONLY | O_RDWR | O_CREAT)) != 0;
+    note(state().reads, file.has_filename() ? file : file.parent_path());
   }
   errno = earlier_error;
+}
+
+void note_open(int folder, const char* name, int flags) {
+  note_path(folder, name, [flags](PythonReads& reads, const std::filesystem::path& file) {
+    if (std::error_code failed; (flags & (O_DIRECTORY | O_PATH)) != 0 || std::filesystem::is_directory(file, failed)) {
+      reads.note_question({QuestionKind::type, file});
+      return;
+    }
+    if ((flags & (O_WRONLY | O_TRUNC | O_EXCL)) == 0) reads.note_question({QuestionKind::content, file});
+    if ((flags & (O_WRONLY | O_RDWR | O_CREAT)) != 0) reads.note_write(file);
+  });
+}
+
+void note_query(QuestionKind kind, int folder, const char* name) {
+  note_path(folder, name, [kind](PythonReads& reads, const std::filesystem::path& file) {
+    const bool lists = kind == QuestionKind::listing;
+    reads.note_question({lists ? QuestionKind::type : kind, file});
+    if (lists) reads.note_question({kind, file / "*"});
+  });
 }
 
 /// Each replaced symbol has its own number, and so its own observer.
@@ -107,15 +126,46 @@ int observed_rename(const char* from, const char* to) {
   return original<Number, int(const char*, const char*)>()(from, to);
 }
 
+/// It replaces mkdir(), and the functions that remove an entry, which ignore the mode.
+template <int Number>
+int observed_change(const char* name, mode_t mode) {
+  note_path(AT_FDCWD, name, [](PythonReads& reads, const std::filesystem::path& file) { reads.note_write(file); });
+  return original<Number, int(const char*, mode_t)>()(name, mode);
+}
+
 template <int Number>
 int observed_mkstemp(char* name) {
   const int descriptor = original<Number, int(char*)>()(name);
-  if (descriptor >= 0) {
-    const std::lock_guard lock(state().mutex);
-    std::error_code failed;
-    state().uses[std::filesystem::absolute(name, failed).lexically_normal()].writes = true;
-  }
+  if (descriptor >= 0) note_open(AT_FDCWD, name, O_WRONLY);
   return descriptor;
+}
+
+/// The functions that test or list a path take at most 5 integers or pointers, which all travel in registers.
+using Word = std::uintptr_t;
+enum class PathIn : std::uint8_t {
+  first,          ///< as in stat()
+  second,         ///< as in __xstat(), which has a version first
+  folder_first,   ///< as in fstatat(): a descriptor, and then a path that is relative to it
+  folder_second,  ///< as in __fxstatat()
+  descriptor,     ///< as in fdopendir()
+  first_object,   ///< a std::filesystem::path
+  second_object,  ///< a std::filesystem::path after `this`
+};
+
+template <int Number, QuestionKind Kind, PathIn Place>
+Word observed_query(Word first, Word second, Word third, Word fourth, Word fifth) {
+  const auto text = [](Word word) { return reinterpret_cast<const char*>(word); };
+  const auto object = [](Word word) { return reinterpret_cast<const std::filesystem::path*>(word)->c_str(); };
+  switch (Place) {
+    case PathIn::first: note_query(Kind, AT_FDCWD, text(first)); break;
+    case PathIn::second: note_query(Kind, AT_FDCWD, text(second)); break;
+    case PathIn::folder_first: note_query(Kind, static_cast<int>(first), text(second)); break;
+    case PathIn::folder_second: note_query(Kind, static_cast<int>(second), text(third)); break;
+    case PathIn::descriptor: note_query(Kind, static_cast<int>(first), "."); break;
+    case PathIn::first_object: note_query(Kind, AT_FDCWD, object(first)); break;
+    case PathIn::second_object: note_query(Kind, AT_FDCWD, object(second)); break;
+  }
+  return original<Number, Word(Word, Word, Word, Word, Word)>()(first, second, third, fourth, fifth);
 }
 
 /// `ctypes` and CFFI look a function up after they have loaded its library, which can be the C library itself.
@@ -132,6 +182,13 @@ void replace(const char* symbol, Function* observer) {
   original_function<Number> = ::dlsym(RTLD_DEFAULT, symbol);
   if (original_function<Number>)
     state().replacements[symbol] = {original_function<Number>, reinterpret_cast<void*>(observer)};
+}
+
+/// Replaces the functions with the numbers from `Number` on.
+template <int Number, QuestionKind Kind, PathIn Place, class... Others>
+void replace_queries(const char* symbol, Others... others) {
+  replace<Number>(symbol, &observed_query<Number, Kind, Place>);
+  if constexpr (sizeof...(others) > 0) replace_queries<Number + 1, Kind, Place>(others...);
 }
 
 void find_replacements() {
@@ -152,6 +209,29 @@ void find_replacements() {
   replace<12>("_ZNSt14basic_ifstreamIcSt11char_traitsIcEEC1EPKcSt13_Ios_Openmode", &observed_stream<12, const char*>);
   replace<13>("_ZNSt14basic_ifstreamIcSt11char_traitsIcEEC1ERKNSt7__cxx1112basic_stringIcS1_SaIcEEESt13_Ios_Openmode",
               &observed_stream<13, const std::string&>);
+
+  replace<14>("mkdir", &observed_change<14>);
+  replace<15>("rmdir", &observed_change<15>);
+  replace<16>("unlink", &observed_change<16>);
+  replace<17>("remove", &observed_change<17>);
+
+  // Libraries that were built for a C library before 2.33 call the functions with an `x`.
+  replace_queries<20, QuestionKind::status, PathIn::first>("stat", "stat64", "lstat", "lstat64");
+  replace_queries<30, QuestionKind::status, PathIn::second>("__xstat", "__xstat64", "__lxstat", "__lxstat64");
+  replace_queries<40, QuestionKind::status, PathIn::folder_first>("fstatat", "fstatat64", "statx");
+  replace_queries<50, QuestionKind::status, PathIn::folder_second>("__fxstatat", "__fxstatat64");
+  replace_queries<60, QuestionKind::permissions, PathIn::first>("access", "eaccess", "euidaccess");
+  replace_queries<70, QuestionKind::permissions, PathIn::folder_first>("faccessat");
+  replace_queries<80, QuestionKind::type, PathIn::first>("readlink", "realpath");
+  replace_queries<90, QuestionKind::listing, PathIn::first>("opendir", "scandir", "scandir64");
+  replace_queries<100, QuestionKind::listing, PathIn::descriptor>("fdopendir");
+
+  // These are std::filesystem::status(), into which exists() is inlined, and the constructor of directory_iterator.
+  replace_queries<110, QuestionKind::permissions, PathIn::first_object>(
+      "_ZNSt10filesystem6statusERKNS_7__cxx114pathE", "_ZNSt10filesystem6statusERKNS_7__cxx114pathERSt10error_code");
+  replace_queries<120, QuestionKind::listing, PathIn::second_object>(
+      "_ZNSt10filesystem7__cxx1118directory_iteratorC1ERKNS0_4pathENS_17directory_optionsEPSt10error_code",
+      "_ZNSt10filesystem7__cxx1118directory_iteratorC2ERKNS0_4pathENS_17directory_optionsEPSt10error_code");
   ::dlerror();  // A missing symbol must not look like an error of the next caller.
 }
 
@@ -265,9 +345,9 @@ void observe_new_libraries() {
   ::dl_iterate_phdr(library_calls::observe, nullptr);
 }
 
-std::map<std::filesystem::path, LibraryUse> files_of_libraries() {
+PythonReads reads_of_libraries() {
   const std::lock_guard lock(library_calls::state().mutex);
-  return library_calls::state().uses;
+  return library_calls::state().reads;
 }
 
 }  // namespace conclave::python

@@ -1,12 +1,9 @@
-// The files that compiled libraries open by themselves, which raises no audit event in Python.
+// The files that compiled libraries open, test or list by themselves, which raises no audit event in Python.
 //
-// A library calls the C library through a table of addresses. The entries of the functions that open files are replaced
+// A library calls the C library through a table of addresses. The entries of the functions that take paths are replaced
 // by functions that note the path first. Unlike a filter of system calls, this works on every kernel, and sees no file
 // that the simulator or the interpreter opens. It misses a library that makes the system call itself.
 #pragma once
-
-#include <filesystem>
-#include <map>
 
 #include "simulator/scenario/python/python_reads.hpp"
 
@@ -17,7 +14,7 @@ void exempt_loaded_libraries();
 /// Observes each library that has been loaded since the last call. Requires exempt_loaded_libraries() and the GIL.
 void observe_new_libraries();
 
-/// The uses by observed libraries in this process and its ancestors, by absolute path.
-std::map<std::filesystem::path, LibraryUse> files_of_libraries();
+/// The questions and the writes of observed libraries in this process and its ancestors.
+PythonReads reads_of_libraries();
 
 }  // namespace conclave::python

@@ -25,7 +25,7 @@ def note_uses() -> None:
     native.note_files_of_libraries(_is_real_data)
 
 
-def _is_real_data(raw_path: bytes) -> bool:
+def _is_real_data(*question: Any) -> bool:
     """The files of a package count with its modules, and those of a mirror by their access times."""
-    path = os.fsdecode(raw_path)
+    path = os.fsdecode(question[-1])
     return _reads.can_be_input(path) and not (is_installed(path) or path.startswith(_open_files.private_folder))

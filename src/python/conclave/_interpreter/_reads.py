@@ -33,6 +33,7 @@ class Question(enum.IntEnum):
     VARIABLE = 6
     ENVIRONMENT = 7
     PERMISSIONS = 8
+    TIME = 9
 
 
 @contextlib.contextmanager

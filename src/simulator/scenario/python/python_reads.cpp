@@ -20,11 +20,10 @@ void PythonReads::note_question(const Question& question) {
   const auto [entry, is_new] = asked_.try_emplace(question);
   if (!is_new) return;
 
-  if (question.kind == QuestionKind::content || question.kind == QuestionKind::package) {
-    entry->second.stamp = file_stamp(question.subject);
-  } else if (question.kind == QuestionKind::listing) {
+  if (!question.is_about_shell()) entry->second.stamp = file_stamp(question.subject);
+  if (question.kind == QuestionKind::listing) {
     entry->second.names = listed_names(question.subject);
-  } else {
+  } else if (question.kind != QuestionKind::content && question.kind != QuestionKind::package) {
     entry->second.answer = answer_to(question);
   }
 }
@@ -33,13 +32,18 @@ void PythonReads::note_write(const fs::path& file) {
   if (!written_.contains(file)) written_[file] = {file_stamp(file), file_stamp(write_ahead_log_of(file))};
 }
 
-void PythonReads::note_library_use(const fs::path& file, const LibraryUse& use) {
-  if (std::error_code failed; fs::is_directory(file, failed)) return;
+void PythonReads::adopt(const PythonReads& libraries, const std::function<bool(const Question&)>& counts) {
+  for (const auto& [file, before] : libraries.written_)
+    if (counts({QuestionKind::content, file})) written_.try_emplace(file, before);
 
-  // A file that is gone was temporary, although its creation may not have been seen.
-  if (use.writes || (use.stamp != kMissingStamp && file_stamp(file) == kMissingStamp))
-    written_.try_emplace(file, Written{use.stamp, file_stamp(write_ahead_log_of(file))});
-  if (use.reads) asked_.try_emplace({QuestionKind::content, file}, Asked{.stamp = use.stamp});
+  for (const auto& [question, asked] : libraries.asked_) {
+    if (!counts(question)) continue;
+    asked_.try_emplace(question, asked);
+
+    // A file that is gone was temporary, although its creation may not have been seen.
+    if (asked.stamp != kMissingStamp && file_stamp(question.subject) == kMissingStamp)
+      written_.try_emplace(question.subject, Written{asked.stamp, kMissingStamp});
+  }
 }
 
 bool PythonReads::is_unused_module(const fs::path& file) const {
@@ -80,6 +84,8 @@ std::map<Question, std::string> PythonReads::answers() const {
 bool is_about_outputs(const Question& question, const std::set<fs::path>& outputs) {
   if (question.is_about_shell() || outputs.empty()) return false;
   const fs::path subject = question.subject;
+  const auto is_entry = [&](const fs::path& output) { return output.parent_path() == subject; };
+  if (question.kind == QuestionKind::time && std::ranges::any_of(outputs, is_entry)) return true;
   if (question.kind != QuestionKind::listing) return outputs.contains(subject);
   return std::ranges::any_of(outputs, [&](const fs::path& output) { return could_list(subject, output); });
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -13,13 +14,6 @@
 
 namespace conclave {
 
-/// How compiled libraries have opened a file.
-struct LibraryUse {
-  FileStamp stamp{};  ///< The stamp is from before the first use.
-  bool reads = false;
-  bool writes = false;
-};
-
 /// All paths are absolute. Each function is called before the operation that it notes.
 class PythonReads {
  public:
@@ -27,8 +21,9 @@ class PythonReads {
   void note_question(const Question& question);
   /// The code may create, change or remove the file.
   void note_write(const std::filesystem::path& file);
-  /// Unlike the other operations, this one is noted afterwards.
-  void note_library_use(const std::filesystem::path& file, const LibraryUse& use);
+  /// Adds the questions and the writes of compiled libraries, as far as `counts` accepts them. It takes a write as a
+  /// question about the content.
+  void adopt(const PythonReads& libraries, const std::function<bool(const Question&)>& counts);
 
   /// The code imports this module.
   void note_import(const std::filesystem::path& module) { imported_.insert(module); }

@@ -20,8 +20,8 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Databases and journals store these names.
-constexpr std::array<std::string_view, 9> kQuestionNames{"content", "type",     "size",        "status",     "listing",
-                                                         "package", "variable", "environment", "permissions"};
+constexpr std::array<std::string_view, 10> kQuestionNames{
+    "content", "type", "size", "status", "listing", "package", "variable", "environment", "permissions", "time"};
 
 std::string worded_answer(QuestionKind kind, std::string_view answer) {
   return fmt::format("{}: {}", kQuestionNames.at(static_cast<std::size_t>(kind)), answer);
@@ -73,6 +73,20 @@ std::string package_answer(const fs::path& folder) {
   return hash128(files).text();
 }
 
+/// Each command changes the time of a folder that holds its outputs, so the other entries stand for that time.
+std::string time_answer(const fs::path& path) {
+  std::string answer = status_answer(path, QuestionKind::status);
+  struct stat status {};
+  if (::stat(path.c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) return answer;
+
+  const std::vector<std::string> names = listed_names(path / "*");
+  const auto is_output = [&](const std::string& name) {
+    return name != "__pycache__/" && role_in_folder(path / name.substr(0, name.find('/'))) == EntryRole::output;
+  };
+  if (std::ranges::any_of(names, is_output)) return fmt::format("{} and {}", answer, listing_answer(path / "*", names));
+  return fmt::format("{} at {}.{:09}", answer, status.st_mtim.tv_sec, status.st_mtim.tv_nsec);
+}
+
 std::string variable_answer(const std::string& name) {
   const auto found = shell_variables().find(name);
   return found == shell_variables().end() ? "unset" : hash128(name + '=' + found->second).text();
@@ -93,6 +107,7 @@ std::string answer_to(const Question& question) {
     case QuestionKind::content: return worded_answer(kind, content_answer(subject));
     case QuestionKind::listing: return listing_answer(subject, listed_names(subject));
     case QuestionKind::package: return worded_answer(kind, package_answer(subject));
+    case QuestionKind::time: return worded_answer(kind, time_answer(subject));
     case QuestionKind::variable: return worded_answer(kind, variable_answer(subject));
     case QuestionKind::environment: return worded_answer(kind, environment_answer());
     default: return worded_answer(kind, status_answer(subject, kind));

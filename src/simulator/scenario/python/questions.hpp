@@ -23,6 +23,7 @@ enum class QuestionKind : std::uint8_t {
   variable,     ///< a variable of the shell
   environment,  ///< all variables of the shell, except those that differ between two equal commands
   permissions,  ///< the type, and the bits of the mode
+  time,         ///< as `status`, but also the modification time of a folder
 };
 
 struct Question {
