@@ -244,13 +244,14 @@ Component::Component(Library& owner, const Object& declared)
       source(declared["place"].as<std::string>()),
       flags(declared["flags"].as<std::vector<std::string>>()),
       uses_host(has_flag("uses_host")),
+      is_application(has_flag("application")),
       options(elements_of(declared["options"].get()), kind == BehaviourKind::kName, has_flag("calls_models"),
               has_flag("relays_calls"), has_flag("submits")),
       traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {
   Traits declared = traits.traits();
-  declared.own_files = has_flag("application");
+  declared.own_files = is_application;
   return {.name = name,
           .family = family,
           .summary = summary,
@@ -369,7 +370,7 @@ void Library::declare() {
     if (component.kind == OutcomeKind::kName) declare_outcome_figures(component);
 
   declare_code_checks();
-  if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))
+  if (std::ranges::any_of(components_, [](const Component& each) { return each.is_application; }))
     declare_application_observers();
 }
 

@@ -43,6 +43,7 @@ struct Component {
   std::string kind, name, family, summary, about, source;
   std::vector<std::string> flags;
   bool uses_host;
+  bool is_application;
   OptionTable options;
   DeclaredTraits traits;
   std::shared_ptr<const Entry> entry;  ///< replaced whenever the modules are executed again

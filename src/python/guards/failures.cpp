@@ -15,10 +15,12 @@
 #include "python/cpython/native.hpp"
 #include "python/guards/progress_guard.hpp"
 #include "python/guards/wait_watchdog.hpp"
+#include "python/hosting/instance.hpp"
 #include "python/hosting/step_scope.hpp"
 #include "python/library.hpp"
 #include "simulator/process/interrupt.hpp"
 #include "simulator/process/setup_error.hpp"
+#include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_files.hpp"
 #include "simulator/scenario/python/shell_variables.hpp"
 
@@ -108,6 +110,9 @@ class ExceptionCheck final : public Checker {
   /// The checkers and the outcomes have concluded when the check is destroyed.
   ~ExceptionCheck() override {
     exception_checks--;
+    // The `finally` blocks of agents can write files, which the result folder keeps.
+    if (exception_checks == 0 && ApplicationOutputs::current()) Instance::reset_agents();
+
     try {
       runtime("end_execution")();
     } catch (const Raised&) {

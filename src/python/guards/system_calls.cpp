@@ -24,6 +24,8 @@ std::vector<Object> guard_findings() {
 const bool registered =
     add_native<1>("begin_call_guard", [](Arguments given) { return begin_call_guard(as<Bytes>(given[0]).content); }) &&
     add_native<1>("set_guarded_step", [](Arguments given) { return set_guarded_step(as<bool>(given[0])); }) &&
+    add_native<1>("set_in_component", [](Arguments given) { return set_in_component(as<bool>(given[0])); }) &&
+    add_native<1>("set_guards_components", [](Arguments given) { set_guards_components(as<bool>(given[0])); }) &&
     add_native<1>("set_guarded_import", [](Arguments given) { return set_guarded_import(as<bool>(given[0])); }) &&
     add_native<0>("can_confine_thread", [](Arguments) { return can_confine_thread(); }) &&
     add_native<1>("confine_thread", [](Arguments given) { return confine_thread(as<Bytes>(given[0]).content); }) &&

@@ -1,4 +1,4 @@
-// Collects the files of applications at the end of a run, before their folders are removed.
+// Collects the files of applications and of other components at the end of a run, before their folders are removed.
 
 #include <fmt/format.h>
 
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/reporting.hpp"
+#include "python/cpython/native.hpp"
 #include "python/guards/failures.hpp"
 #include "python/guards/final_advisories.hpp"
 #include "python/library.hpp"
@@ -39,7 +40,19 @@ class ApplicationFiles final : public FinalAdvisories {
   }
 };
 
-const bool registered = add_warning_source<ApplicationFiles>("application_files", "any");
+/// The argument is a function that returns a `WrittenFile` for each file. It is called only for a result folder.
+void keep_component_files(Arguments given) {
+  ApplicationOutputs* outputs = ApplicationOutputs::current();
+  if (!outputs) return;
+
+  std::vector<ApplicationOutputs::Written> files;
+  for (const Object& each : elements_of(to_python(given[0])().get()))
+    files.push_back({each["name"].as<std::string>(), each["path"].as<Bytes>().content, each["holds_data"].as<bool>()});
+  outputs->add(files);
+}
+
+const bool registered = add_warning_source<ApplicationFiles>("application_files", "any") &&
+                        add_native<1>("keep_component_files", [](Arguments given) { keep_component_files(given); });
 
 }  // namespace
 }  // namespace conclave::python

@@ -8,6 +8,7 @@
 #include "python/context.hpp"
 #include "python/guards/failures.hpp"
 #include "python/library.hpp"
+#include "simulator/process/guard/call_guard.hpp"
 
 namespace conclave::python {
 
@@ -71,6 +72,8 @@ class Instance {
 
   /// Ends the object. The next call creates another, even after a failure.
   void reset();
+  /// Ends the objects of all protocols and layers, in the order of their agents.
+  static void reset_agents();
 
   const Configuration& configuration() const { return *configuration_; }
   const Entry& entry() const { return entry_ ? *entry_ : *configuration_->component.entry; }
@@ -85,6 +88,7 @@ class Instance {
     context.component = &configuration_->component;
     context.seeded_generators = &seeded_generators_;
     const ContextScope scope(context);
+    const ComponentCall guarded(!context.component->is_application);
     try {
       const ContextVariables::Scope own_variables(variables_);
       if (!object_) create();

@@ -39,6 +39,14 @@ bool set_guarded_step(bool is_in_step) {
   return std::exchange(guard_state.rules.is_in_step, is_in_step);
 }
 
+bool set_in_component(bool is_in_component) {
+  return std::exchange(guard_state.rules.is_in_component, is_in_component);
+}
+
+void set_guards_components(bool guards) {
+  guard_state.rules.guards_components = guards;
+}
+
 bool set_guarded_import(bool is_importing) {
   return std::exchange(guard_state.rules.is_importing, is_importing);
 }

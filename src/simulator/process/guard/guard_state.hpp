@@ -21,11 +21,16 @@ struct GuardState {
   struct Rules {
     std::uint64_t mark = 0;  ///< kMark, which tells the state from the memory of another program
     bool is_in_step = false;
+    bool is_in_component = false;
+    bool guards_components = false;
     bool is_importing = false;
     bool refuses_changes = true;
     std::uint64_t findings_made = 0;   ///< only the supervisor writes it
     std::uint64_t findings_taken = 0;  ///< only the process writes it
     std::array<char, PATH_MAX> own_folder{};
+
+    /// Whether the main thread runs the guarded code of a component that is no application.
+    bool is_in_guarded_component() const { return is_in_component && guards_components && !is_in_step; }
   };
   struct Finding {
     bool is_refused = false;

@@ -107,10 +107,12 @@ class Supervisor {
 
     // A run with Python has one thread, so any other belongs to a library, and can act at any time.
     const bool is_main_thread = ::tgkill(call.thread(), call.thread(), 0) == 0;
-    if (is_main_thread && !process->rules.is_in_step) return false;
+    const bool is_component = process->rules.is_in_guarded_component();
+    if (is_main_thread && !process->rules.is_in_step && !is_component) return false;
+    const bool refuses_changes = process->rules.refuses_changes || is_component;
 
     if (process->rules.is_importing) {
-      if (call.is("execve") && process->rules.refuses_changes) mark_program(call, process->rules.own_folder.data());
+      if (call.is("execve") && refuses_changes) mark_program(call, process->rules.own_folder.data());
     } else if (const std::optional<std::string> contact = call.outside_contact()) {
       report(call, *process, true, *contact, {});
       return true;
@@ -119,8 +121,8 @@ class Supervisor {
     for (const PathChange& change : call.changes()) {
       const auto target = rule_.outside_target(change, process->rules.own_folder.data());
       if (!target) continue;
-      report(call, *process, process->rules.refuses_changes, words_for_change(change.kind), target->native());
-      return process->rules.refuses_changes;
+      report(call, *process, refuses_changes, words_for_change(change.kind), target->native());
+      return refuses_changes;
     }
 
     record_syncs(call, process->rules.own_folder.data());
@@ -147,7 +149,7 @@ class Supervisor {
 
   static void record_syncs(const HeldCall& call, const std::filesystem::path& own_folder) {
     const SyncedCopies copies(own_folder);
-    for (const std::filesystem::path& file : call.synced_files()) copies.note_sync(file);
+    for (const SyncedPart& part : call.synced_parts()) copies.note_sync(part);
     copies.note_removal(call.removed_entry());
     copies.note_synced_writes(call.file_opened_for_synced_writes());
   }

@@ -34,7 +34,10 @@ void ApplicationOutputs::collect(const std::vector<Written>& files) {
   kept_.clear();  // a run asks for its advisories more than once
   left_out_.clear();
   withheld_.clear();
+  add(files);
+}
 
+void ApplicationOutputs::add(const std::vector<Written>& files) {
   std::multimap<std::uintmax_t, const Written*> by_size;
   std::error_code unknown;  // the size is then the largest number, so the file is left out
   for (const Written& file : files) {
@@ -46,6 +49,7 @@ void ApplicationOutputs::collect(const std::vector<Written>& files) {
   }
 
   std::uint64_t bytes_left = kKeptOutputBytesMax;
+  for (const auto& [name, content] : kept_) bytes_left -= std::min<std::uint64_t>(bytes_left, content.size());
   for (const auto& [size, file] : by_size) {
     std::ifstream stream;
     if (size <= bytes_left && kept_.size() < kKeptOutputFilesMax) stream.open(file->path, std::ios::binary);
@@ -70,7 +74,7 @@ std::optional<Advisory> ApplicationOutputs::note(std::string_view subfolder) con
   names.reserve(kept_.size());
   for (const auto& [name, content] : kept_) names.push_back(name);
 
-  std::string text = "applications wrote " + counted(kept_.size() + left_out_.size() + withheld_.size(), "file");
+  std::string text = "Python code wrote " + counted(kept_.size() + left_out_.size() + withheld_.size(), "file");
   if (!names.empty()) text += fmt::format("; `{}/` in the result folder has {}", subfolder, first_file_names(names));
   if (!left_out_.empty())
     text += fmt::format("; a run keeps at most {} readable files and {} MiB, so it has discarded {}",

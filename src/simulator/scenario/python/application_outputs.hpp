@@ -1,4 +1,4 @@
-// The files that the applications of a run have written. Their folders are removed when the run has been judged, so the
+// The files that the Python code of a run has written. Their folders are removed when the run has been judged, so the
 // contents wait here until the result folder is written.
 #pragma once
 
@@ -37,8 +37,10 @@ class ApplicationOutputs {
   /// The innermost object, or null.
   static ApplicationOutputs* current();
 
-  /// Reads as many files as the limits allow, the smallest first.
+  /// Replaces all earlier files.
   void collect(const std::vector<Written>& files);
+  /// Reads as many further files as the limits allow, the smallest first.
+  void add(const std::vector<Written>& files);
   /// The contents by name.
   const std::map<std::string, std::string>& kept() const { return kept_; }
   /// Says which files are in `subfolder` of the result folder, and which are not. Nothing if no file was written.
