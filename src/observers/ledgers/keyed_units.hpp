@@ -3,8 +3,9 @@
 
 #include <cstddef>
 #include <deque>
-#include <map>
+#include <tuple>
 
+#include "core/containers/flat_map.hpp"
 #include "core/reporting.hpp"
 #include "observers/ledgers/work_account.hpp"
 
@@ -14,7 +15,7 @@ class KeyedUnits {
  public:
   using Key = WorkLog::Key;
 
-  bool is_open(const Key& key) const { return open_.contains(key); }
+  bool is_open(const Key& key) const { return open_.find(key) != nullptr; }
   /// A former unit with this key stays unfinished.
   void start(const Key& key, const WorkUnit& unit) {
     open_[key] = units_.size();
@@ -22,10 +23,11 @@ class KeyedUnits {
   }
   /// Has no effect unless the unit is open.
   void end(const Key& key, const EventPlace& event, bool completed) {
-    const auto open = open_.extract(key);
-    if (!open) return;
+    const std::size_t* position = open_.find(key);
+    if (!position) return;
 
-    Row& row = units_[open.mapped()];
+    Row& row = units_[*position];
+    open_.erase(key);
     row.ended = event.time;
     row.end_event = event.number;
     row.ender = event.agent;
@@ -40,8 +42,19 @@ class KeyedUnits {
 
   /// Visits the units in the order of their starts.
   void each(const WorkAccount::Visit& visit) const {
+    // Each figure of the results is one pass, which takes half of the time if it initialises no unit.
+    WorkUnit unit;
     for (const Row& row : units_) {
-      WorkUnit unit{row.owner, row.number, row.part, row.peer, row.offered, row.started, row.ended, row.state};
+      unit.owner = row.owner;
+      unit.number = row.number;
+      unit.part = row.part;
+      unit.peer = row.peer;
+      unit.offered = row.offered;
+      unit.started = row.started;
+      unit.ended = row.ended;
+      unit.state = row.state;
+
+      unit.event = {};
       if (row.has_event) unit.started_in(row.event);
       unit.ended_in(row.ender, row.end_event);
       visit(unit);
@@ -61,7 +74,7 @@ class KeyedUnits {
   };
 
   std::deque<Row> units_;
-  std::map<Key, std::size_t> open_;
+  FlatMap<std::tuple_size_v<Key>, std::size_t> open_;
 };
 
 }  // namespace conclave
