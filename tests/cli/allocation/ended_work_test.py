@@ -10,7 +10,7 @@ from support import CHECK_FAILED, work_counts
 
 PROMPT = ("completion", {"job_stop": {"within": "100ms"}})
 LONG_JOB = {"tasks": 60, "work": "30Gf"}
-NONE_COMPLETES = {"checks": {"completion": "pass"}}  # otherwise a run fails if all its jobs expire
+NONE_COMPLETES = {"checks": {"completion": "untested"}}  # otherwise a run fails if all its jobs expire
 EXPONENTIAL = {"variation": {"distribution": "exponential"}}
 
 

@@ -187,7 +187,7 @@ class HungMembers(AdaptationTest):
     def test_tasks_that_outlast_their_deadline_accuse_nobody(self):
         job = {"graph": [{"work": "100Mf", "actual_work": "5Gf"}] * 8}
         document = scenario(13, self.TEAMS, owner(job, {"deadline": "600ms"}, every="250ms", requests=40), checks=["tree"],
-                            expect={"checks": {"completion": "pass"}})  # although every job expires
+                            expect={"checks": {"completion": "untested"}})  # although every job expires
         self.assertEqual([], self.outcome(document)["accusations"])
 
     def test_only_the_hung_member_of_a_chain_is_accused(self):

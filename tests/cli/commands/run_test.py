@@ -40,11 +40,11 @@ class ExitCode(CliTest):
         scenario = SMALL.replace(", { progress: { within: 1s } }", "") + (
             "promised_checks: false\n"
             "faults: [{ behaviour: silent, agents: 'replica[2..3]' }]\n"
-            "expect: { checks: { agreement: pass, validity: pass, integrity: pass } }\n")
+            "expect: { checks: { agreement: untested, validity: untested, integrity: untested } }\n")
         report = self.run_json(self.write("small.yaml", scenario))
         self.assertEqual(["pass"] * 3, [check["verdict"] for check in report["checks"]])
         self.assertIn("nothing was judged", report["checks"][0]["detail"])
-        self.run_json(self.write("small.yaml", scenario.replace("validity: pass, ", "")), code=CHECK_FAILED)
+        self.run_json(self.write("small.yaml", scenario.replace("validity: untested, ", "")), code=CHECK_FAILED)
 
     def test_a_checker_that_is_about_nobody_is_refused(self):
         scenario = SMALL.replace("progress: { within: 1s }", "progress: { within: 1s } }, { fifo_order: {}")

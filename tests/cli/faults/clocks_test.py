@@ -279,7 +279,7 @@ class Auctions(ClockTest):
     def overrun(self, *changes, fault="", code=OK):
         """Every bidder needs far longer than it has promised, and hears of no cancellation, so only its clock ends a contract."""
         return self.events("task_left", CLOCKS / "auction.yaml", "checks=[auction_holders, auction_progress]",
-                           "expect={ checks: { auction_progress: pass } }",  # although the only task fails
+                           "expect={ checks: { auction_progress: untested } }",  # although the only task fails
                            f"faults=[{{ link: loss, probability: 100%, kinds: [contract_cancelled] }}, {fault}]",
                            "agents.auctioneer.auctioneer={ tasks: [{ name: long, operations: 20Gf }], reawards: 2, grace: 50ms }",
                            "agents.auctioneer.workload.requests=1", "agents.bidder.bidder={ speed: 200Gf }", *changes, code=code)

@@ -161,7 +161,7 @@ class Comparisons(EvidenceTest):
         self.assertEqual([True], [each["met"] for each in report["expectations"]])
 
     def test_a_scenario_can_expect_a_check_without_cases(self):
-        report = self.simulate({**self.messages("fifo_order", 1), "expect": {"checks": {"fifo_order": "pass"}}}, "--strict")
+        report = self.simulate({**self.messages("fifo_order", 1), "expect": {"checks": {"fifo_order": "untested"}}}, "--strict")
         self.assertEqual(("pass", "vacuous"), (report["verdict"], report["checks"][0]["kind"]))
 
     def test_crashed_members_are_no_tree(self):

@@ -30,7 +30,7 @@ checks: [progress]
 # The path of each removed key, the value that is ignored, the other value, and a part of its upgrade step.
 REMOVED = [
     ("merge_checks", "true", "false", "`promised_checks: false`"),
-    ("inconclusive_checks", "fail", "warn", "NAME: pass"),
+    ("inconclusive_checks", "fail", "warn", "NAME: untested"),
     ("derived_waits", "actual", "worst_case", "`within`"),
     ("random_streams", "by_name", "by_number", "other random numbers"),
     ("checks[0].progress.marked_work", "true", "false", "`within`"),

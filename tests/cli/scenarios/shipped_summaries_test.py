@@ -38,8 +38,7 @@ class ShippedSummaries(unittest.TestCase):
     def test_nothing_that_needs_attention_is_left_out(self):
         def check(summary, report):
             failed = [each for each in report["checks"] if each["verdict"] == "fail"]
-            warned = [each["values"]["check"] for each in report["advisories"]
-                      if each["kind"] in ("untested_check", "family_absent")]
+            warned = [each["values"]["check"] for each in report["advisories"] if each["kind"] == "family_absent"]
             marked = [("?" if each["kind"] == "vacuous" else "✘", each["name"]) for each in report["checks"]
                       if each in failed or (each["kind"] == "vacuous" and each["name"] in warned)]
             self.assertEqual(sorted(marked, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))

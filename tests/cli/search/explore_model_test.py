@@ -215,7 +215,7 @@ class Warnings(ExploreTest):
         scenario = SMALL.replace("checks: [", "checks: [reliable_broadcast, ")
         self.expect(CHECK_FAILED, self.conclave("run", self.write("s.yaml", scenario), "--no-trace"))
         self.assertIn("`reliable_broadcast`", self.expect(USAGE, self.conclave("explore", "s.yaml", "--schedules", 2)).stderr)
-        expected = scenario + "expect: { checks: { reliable_broadcast: pass } }\n"
+        expected = scenario + "expect: { checks: { reliable_broadcast: untested } }\n"
         self.expect(OK, self.conclave("run", self.write("s.yaml", expected), "--no-trace"))
         self.explore(expected, "--schedules", 2)
         absent = self.write("s.yaml", SMALL.replace("checks: [", "checks: [fifo_order, "))

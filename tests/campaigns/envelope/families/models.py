@@ -79,5 +79,5 @@ def clients(draft: Draft) -> Case:
                         CHECKS + ["model_budgets"] * has_budget + [{"model_progress": {"within": duration(turns * longest_call)}}],
                         oracle, attempts * CALL_BYTES * retransmissions)
     if has_backup and draft.faults:  # the only provider with limits may be faulty throughout, which leaves no call to judge
-        case.scenario["expect"] = {"checks": dict.fromkeys(["model_limits"] + ["model_budgets"] * has_budget, "pass")}
+        case.scenario["expect"] = {"checks": dict.fromkeys(["model_limits"] + ["model_budgets"] * has_budget, "untested")}
     return case

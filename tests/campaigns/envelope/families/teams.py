@@ -93,5 +93,5 @@ def generate(draft: Draft) -> Case:
     case = draft.finish(f"{jobs} jobs of model calls, {options['structure']} of {count} members", stop_at, checks, oracle,
                         2 * stop_at * 20 * count * 400 + jobs * calls * 100_000)
     if "budget" in job:  # it may not cover a single task, which leaves `completion` untested
-        case.scenario["expect"] = {"checks": {"completion": "pass"}}
+        case.scenario["expect"] = {"checks": {"completion": "untested"}}
     return case
