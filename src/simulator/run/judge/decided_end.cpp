@@ -64,6 +64,7 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, const En
     const ComponentInfo& protocol = *find_component(ProtocolKind::kName, group.protocol);
     std::uint64_t& units = planned_units_[protocol.traits.serves];
     if (protocol.traits.finite_work) units = UINT64_MAX;
+    if (protocol.traits.finite_work && !group.serves.empty()) planned_units_[group.serves] = UINT64_MAX;
     if (units == UINT64_MAX) continue;
     for (const AgentId id : group.agents) units += offer_schedule(facts.estimate, id).requests;
   }

@@ -163,7 +163,7 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
   TimeWindow offers{kNever, kStartOfRun};
   for (const Group* clients : estimate.groups_naming(roster, replicas)) {
     const OfferedLoad* load = offered_load(estimate, clients->agents);
-    if (!load || !load->open_loop() || served_by(*clients) != kRequestsWork) continue;
+    if (!load || !load->open_loop() || !is_requesting_client(*clients)) continue;
     const std::uint64_t bytes = load->mean_payload_bytes() + kSignedHeaderBytes;
     const PathEstimate requests = estimate.direct().between(clients->agents, replicas.agents);
     const Duration each = std::max(proposals.sending(bytes), requests.all_at_once().receiving(bytes));
@@ -445,7 +445,7 @@ Duration LivenessBounds::network_round() const {
   // All agents of a group can send their payloads at once. The timers of replicas already allow for their clients.
   for (const Group& group : scenario_.roster.groups()) {
     const std::uint64_t bytes = estimate_.of(group.agents).payload_bytes;
-    if (bytes == 0 || served_by(group) == kRequestsWork) continue;
+    if (bytes == 0 || is_requesting_client(group)) continue;
     const Bandwidth share = estimate_.between(group.agents, all).shared.each_sender;
     sending = std::max(sending, path.worst + repeated(AgentsEstimate{.bandwidth = share}.transmission(bytes), copies));
   }
