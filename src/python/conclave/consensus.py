@@ -36,6 +36,7 @@ class ClientRequest(BuiltIn, kind="request"):
     """The message of the protocol `consensus_client`."""
     client: int
     number: int
+    transactions: int | None  # the number of transactions of a bundle; None for a single one
 
 
 class Proposed(BuiltIn, kind="proposed"):
@@ -88,6 +89,7 @@ class Executed(BuiltIn, kind="executed"):
     request: int
     digest: Digest
     result: Digest
+    transactions: int | None  # that of the request, by which `execution` multiplies its time
 
 
 class RequestCompleted(BuiltIn, kind="request_completed"):

@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "core/diagnostics.hpp"
+#include "core/optional_part.hpp"
 #include "python/declarations/records.hpp"
 
 namespace conclave::python {
@@ -68,6 +69,25 @@ std::vector<Object> named_values_of(Py object) {
   return entries;
 }
 
+/// Looks for an optional part of this name that is absent, and creates it if it is told to.
+class AbsentPartFinder final : public EveryPartVisitor {
+ public:
+  AbsentPartFinder(std::string_view name, bool creates) : name_(name), creates_(creates) {}
+
+  void before_part() override {}
+  bool creates_part(std::string_view name) override {
+    is_found_ = is_found_ || name == name_;
+    return creates_ && name == name_;
+  }
+  void visit(std::string_view, void*, const codec::FieldType&) override {}
+  bool is_found() const { return is_found_; }
+
+ private:
+  std::string_view name_;
+  bool creates_;
+  bool is_found_ = false;
+};
+
 /// Sets named members. `show` shows all members to a visitor.
 template <class Show>
 void members_from_python(Py object, const Show& show) {
@@ -84,8 +104,22 @@ void members_from_python(Py object, const Show& show) {
   const std::vector<Object> given = named_values_of(object);
   for (std::size_t i = 0; i + 1 < given.size(); i += 2) {
     const auto name = given[i].as<std::string>();
-    const auto position = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
-    if (position == names.size()) throw WrongType(fmt::format("no field `{}`; {}", name, suggestion(name, names)));
+    auto known = std::find(names.begin(), names.end(), name);
+    if (known == names.end()) {
+      // An optional part is no member while it is absent, and None leaves it so.
+      const bool has_value = given[i + 1].get() != api.none;
+      AbsentPartFinder part(name, has_value);
+      show(part);
+      if (!part.is_found()) throw WrongType(fmt::format("no field `{}`; {}", name, suggestion(name, names)));
+      if (!has_value) continue;
+
+      names.clear();
+      members.clear();
+      show(collect);
+      known = std::find(names.begin(), names.end(), name);
+    }
+
+    const auto position = static_cast<std::size_t>(known - names.begin());
     try {
       field_from_python(given[i + 1].get(), members[position]);
     } catch (const WrongType& error) {
@@ -149,6 +183,12 @@ void field_from_python(Py object, FieldReference field) {
     case FieldKind::custom: throw WrongType("this type of field cannot be written from Python");
     default: return container_from_python(object, field);
   }
+}
+
+bool lacks_optional_part(const Record& record, std::string_view name) {
+  AbsentPartFinder part(name, false);
+  record.type->show(const_cast<Record&>(record), part);  // the finder changes nothing
+  return part.is_found();
 }
 
 void fields_from_python(Py values, Record& record) {

@@ -32,6 +32,8 @@ enum class SignedIntegers : std::uint8_t { plain, millionths };
 Object field_to_python(FieldReference field, SignedIntegers integers = SignedIntegers::plain);
 /// A structure is read from a dict or a named tuple. Members that it lacks keep their values.
 void field_from_python(Py object, FieldReference field);
+/// True if the record's kind has an optional part (core/optional_part.hpp) of this name, and the record does not.
+bool lacks_optional_part(const Record& record, std::string_view name);
 /// Sets the fields of a record that a dict names.
 void fields_from_python(Py values, Record& record);
 

@@ -186,7 +186,9 @@ std::vector<std::string> names_of_fields(const RecordType& type) {
 Object read_field(Py record, const std::string& name) {
   const RecordPtr held = known_record(record);
   const FieldReference field = find_field(const_cast<Record&>(*held), name);
-  return field.address ? field_to_python(field) : throw UserError(fmt::format("no field `{}`", name));
+  if (field.address) return field_to_python(field);
+  if (lacks_optional_part(*held, name)) return none();
+  throw UserError(fmt::format("no field `{}`", name));
 }
 
 const bool registered =

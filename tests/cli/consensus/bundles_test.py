@@ -9,7 +9,7 @@ from support import OK, PROJECT, USAGE, CliTest
 
 MS = 10**6
 
-# One replica decides each request alone.
+# In `solo`, one replica decides each request alone. `scribe` reports an execution without a Service.
 SOLO = """\
 import conclave
 from conclave import consensus
@@ -26,6 +26,13 @@ class Solo(conclave.Agent):
         if self.service.waiting():
             self.slot += 1
             self.service.execute(self.slot, self.service.batch(1))
+
+
+@conclave.protocol("scribe", family="consensus", traits=conclave.Traits(quorum="majority", promises=[]))
+class Scribe(conclave.Agent):
+    @conclave.on(consensus.ClientRequest)
+    def on_client_request(self, sender, request):
+        self.emit(consensus.Executed(sequence=request.number, client=sender, transactions=request.transactions))
 """
 
 
@@ -79,6 +86,14 @@ class KnownAnswers(BundleTest):
         content = cluster("solo", {"bundle": {"bytes": "1kB"}}, {"requests": 10, "burst": 10},
                           {"count": 1, "execution": {"per_request": "5ms"}}, python=["solo.py"])
         self.assertEqual(20 + 10 * 5, self.simulate(content)["performance"]["latency_ns"]["max"] // MS)
+
+    def test_a_protocol_in_python_can_state_the_count_itself(self):
+        self.write("solo.py", SOLO)
+        content = cluster("scribe", {"bundle": {"bytes": "1kB"}}, {"requests": 11, "burst": 11},
+                          {"count": 1, "execution": {"per_request": "5ms"}}, python=["solo.py"], stop_at="500ms")
+        self.conclave("run", self.file(content), "--trace", "--out", "out")
+        records = [json.loads(line).get("record", {}) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()]
+        self.assertEqual([10, None], [each.get("transactions") for each in records if each.get("name") == "executed"])
 
 
 class Results(BundleTest):

@@ -20,6 +20,8 @@ class EveryPartVisitor : public codec::FieldVisitor {
  public:
   /// Announces that the next field is such a part.
   virtual void before_part() = 0;
+  /// Returns false to leave an absent part as it is.
+  virtual bool creates_part(std::string_view /*name*/) { return true; }
 
  protected:
   ~EveryPartVisitor() = default;
@@ -41,7 +43,7 @@ void optional_part(Visitor& field, std::string_view name, Part& part) {
     }
   } else if (auto* lister = dynamic_cast<EveryPartVisitor*>(&field)) {
     lister->before_part();
-    if (!part) part.emplace();
+    if (!part && lister->creates_part(name)) part.emplace();
   }
 
   if (part) field(name, *part);
