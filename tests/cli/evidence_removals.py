@@ -18,6 +18,8 @@ CALLS = "calls: {input_tokens: 10, output_tokens: 5}"
 SYSTEMS = {
     "pbft": ["{group: replica, count: 4, stack: [pbft]}", CLIENT],
     "judging": ["{group: replica, count: 4, stack: [pbft], pbft: {context: {payload_max: {bytes: 1kB}}}}", CLIENT],
+    "mempool": ["{group: replica, count: 4, stack: [pbft]}",
+                "{group: client, count: 4, stack: [consensus_client], consensus_client: {mempool: true}, workload: {requests: 1}}"],
     "simplex": ["{group: replica, count: 4, stack: [simplex]}", CLIENT],
     "raft": ["{group: replica, count: 3, stack: [raft], disk: {sync: 1ms}}", CLIENT],
     "changing": ["{group: replica, count: 4, stack: [raft], members: 'replica[0..2]', changes: [{at: 1s, add: 'replica[3]'}]}",
@@ -58,6 +60,7 @@ REMOVALS = {
     "a second decision": Removal("raft", "agents.replica.count=1", "agreement", "progress integrity"),
     "executions": Removal("pbft", lose("commit"), "validity integrity total_order forensics catch_up", "certificates"),
     "judged requests": Removal("judging", lose("commit"), "external_validity justified_refusal", "certificates"),
+    "submitted bundles": Removal("mempool", lose("mempool_receipt"), "availability"),
     "replies": Removal("pbft", lose("reply"), "belief progress deadlock", "agreement"),
     "acknowledged writes": Removal("raft", crash("replica[1..2]"), "durability"),
     "votes": Removal("pbft", crash("client"), "certificates"),

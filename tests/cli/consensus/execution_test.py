@@ -130,10 +130,36 @@ class KnownAnswers(ExecutionTest):
     def test_the_bound_of_progress_allows_for_a_block_and_a_replay(self):
         self.assertEqual([60_050], self.latencies(cluster("pbft", {"per_block": "1min"}, client={"retry": "1s"})))
 
-        down = {"behaviour": "power_failure", "agents": "replica", "at": "40s", "lasts": "10ms"}
-        content = cluster("tendermint", {"per_block": "400ms"}, {"requests": 85, "every": "500ms"},
-                          replica={"disk": {}}, faults=[down])
-        self.assertGreater(max(self.latencies(content)), 30_000)
+        # The replica that has lost its state is needed for each result, and first executes the log of the others.
+        faults = [{"behaviour": "crash_recover", "agents": "replica[3]", "at": "40s", "lasts": "10ms", "state": "lost"},
+                  {"behaviour": "crash", "agents": "replica[2]", "at": "41s"}]
+        content = cluster("pbft", {"per_block": "400ms"}, {"requests": 85, "every": "500ms"}, faults=faults,
+                          client={"quorum_replies": True}, checks=["catch_up"])
+        self.assertGreater(max(self.latencies(content)), 25_000)
+
+    def test_a_restart_from_disk_executes_no_finished_block_again(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                down = {"behaviour": "power_failure", "agents": "replica", "at": "20s", "lasts": "10ms"}
+                content = cluster(protocol, {"per_block": "400ms"}, {"requests": 45, "every": "500ms"},
+                                  replica={"disk": {}}, faults=[down], checks=["catch_up"])
+                self.assertLess(max(self.latencies(content)), 4000)
+
+    def test_a_replica_is_behind_until_its_executor_has_finished(self):
+        slow = {"per_agent": [{"agents": "replica[2]", "execution": {"per_request": "1s"}}]}
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                content = cluster(protocol, {"per_request": "5ms"}, {"rate": "20/s", "duration": "10s"}, replica=slow,
+                                  checks=[{"catch_up": {"within": "2s"}}])
+                result = self.run_json(self.write("s.yaml", json.dumps(content)), code=CHECK_FAILED)
+                [failed] = [check for check in result["checks"] if check["state"] == "violated"]
+                self.assertRegex(failed["detail"], r"^replica\[2\] never got beyond slot")
+                self.assertIn("replica_behind", kinds(result))
+
+    def test_no_replica_is_behind_if_all_executors_are_overloaded_alike(self):
+        content = cluster("pbft", {"per_request": "100ms"}, {"rate": "20/s", "duration": "10s"}, stop_at="10s",
+                          checks=[{"catch_up": {"within": "2s"}}])
+        self.assertNotIn("replica_behind", kinds(self.simulate(content)))
 
 
 class Executor(ExecutionTest):

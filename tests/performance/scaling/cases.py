@@ -132,6 +132,13 @@ def bundling(size: int, length: int) -> dict:
     return content
 
 
+def mempool(size: int, length: int) -> dict:
+    content = consensus("hotstuff", 10)(size, length)
+    content["agents"][1] |= {"count": size, "consensus_client": {"mempool": True},
+                             "workload": workload(100 * length, 10, payload="100B")}
+    return {**content, "checks": [*content["checks"], "availability"]}
+
+
 def judging_board(size: int, length: int, listed: int = 16) -> dict:
     """The clients repeat their list of proposals until the workload ends."""
     content = consensus("pbft", 16, context={"facts": {"risk": 0}})(size, length)
@@ -149,6 +156,7 @@ CASES["consensus/raft"] = Case(consensus("raft", 20), (100, 800), (7, 20))
 # scaling.py demands a case for every protocol, so each new one with clients gets the faults below too.
 WITH_CLIENTS = [name.removeprefix("consensus/") for name in CASES if name.startswith("consensus/")]
 CASES["consensus/bundles"] = Case(bundling, (80, 640), (7, 15))
+CASES["consensus/mempool"] = Case(mempool, (20, 60), (7, 15))
 CASES["consensus/tendermint_stake"] = Case(with_stake(consensus("tendermint", 8)), (40, 120), (7, 12))
 CASES["consensus/hotstuff_stake"] = Case(with_stake(consensus("hotstuff", 10)), (80, 640), (7, 15))
 CASES["consensus/tendermint_change"] = Case(with_change(consensus("tendermint", 8)), (40, 120), (7, 12))
