@@ -145,8 +145,8 @@ class Checker(Observer):
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
             return self._conclave_violation._replace(judged=judged)
-        if not judged and (kinds := _forbidden_kinds(type(self))):
-            return _Verdict(True, f"no agent emitted {' or '.join(f'`{kind}`' for kind in kinds)}", 0, [], holds_without_cases=True)
+        if not judged and _only_forbids(type(self)):
+            return _Verdict(True, "no forbidden event occurred", 0, [], holds_without_cases=True)
         return _Verdict(True, f"holds in {judged} case{'' if judged == 1 else 's'}", judged, [])
 
     @classmethod
@@ -157,10 +157,10 @@ class Checker(Observer):
         return entry
 
 
-def _forbidden_kinds(cls: type) -> list[str]:
-    """The kinds that a checker handles, if each of their events would fail it and it watches nothing else."""
-    handlers = _registry.handlers_of(cls)
-    return list(handlers) if not invariants_of(cls) and all(map(always_fails, handlers.values())) else []
+def _only_forbids(cls: type) -> bool:
+    """True if a checker handles events, each of them would fail it, and it watches nothing else."""
+    handlers = _registry.handlers_of(cls).values()
+    return bool(handlers) and not invariants_of(cls) and all(map(always_fails, handlers))
 
 
 def _check_condition(condition: object, problem: object) -> None:
