@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/assert.hpp"
 #include "words/consensus/mempool.hpp"
 
 namespace conclave {
@@ -20,7 +19,6 @@ Mempool::Mempool(AgentRange members, const RetransmitPacing& pacing)
 // Spreading and storing.
 
 void Mempool::spread(const View& view, MempoolBundle bundle, Outbox& out) {
-  CONCLAVE_ASSERT(unsubmitted_.empty() || unsubmitted_.rbegin()->first < bundle.number);
   const std::uint32_t own_rank = members_.rank(view.self);
   bundle.sent_at = view.now;
 

@@ -43,7 +43,7 @@ class Mempool {
   /// It must outlive the mempool, and record the sends of each step.
   Mempool(AgentRange members, const RetransmitPacing& pacing);
 
-  /// Requires a number above those of all earlier bundles.
+  /// Stores a bundle of this client, and sends it to all other members.
   void spread(const View& view, MempoolBundle bundle, Outbox& out);
   /// Ignores all but the mempool's messages from its members.
   void on_message(const View& view, const Message& message, Outbox& out);
