@@ -267,7 +267,7 @@ std::vector<ResultKeys> check_keys() {
       {"name$", "the name of each checker"},
       {"verdict$", "`pass` or `fail`"},
       {"state$",
-       "`holds`, `violated`, or `vacuous` for a check that was untested and fails, warns or is only promised"},
+       "`holds`, `violated`, or `vacuous` for a check that was untested and fails, is expected or is only promised"},
       {"detail$", "the check's message. The console shows it with rounded times, and `expect` matches both forms"},
       {"kind$ values{...}", "how the check ended, and the facts behind its message"},
       {"judged", "number of items that the check examined; 0 if it was untested"},

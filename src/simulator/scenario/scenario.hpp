@@ -298,7 +298,6 @@ struct Scenario {
   bool strict = false;  ///< a warning fails the run
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
-  std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
   Advisories advisories;                      ///< found while loading
   bool stop_early = false;                    ///< see run/judge/settled_end.hpp
   std::optional<Duration> stop_after_work;    ///< see run/judge/work_end.hpp

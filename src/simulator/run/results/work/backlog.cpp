@@ -320,6 +320,22 @@ void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, c
   trend.growth_per_s = rise_per_s(rise, offers.until - offers.from);
 }
 
+/// True if each open unit is at most `young`, or is being executed under a load that lasts until the end and has not
+/// taken clearly longer than predicted or than the worst latency.
+bool are_open_units_on_time(const WorkAccount& account, Time end, Duration young, Duration worst) {
+  constexpr std::int64_t kSlackDivisor = 8;
+  const bool is_loaded = account.offer_period(end).until >= end;
+
+  bool are_on_time = true;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::open || end - unit.offered <= young) return;
+    const Duration expected = std::max(worst, unit.predicted_latency);
+    are_on_time =
+        are_on_time && is_loaded && unit.is_executing && end - unit.offered <= expected + expected / kSlackDivisor;
+  });
+  return are_on_time;
+}
+
 }  // namespace
 
 BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResources& resources) {
@@ -372,8 +388,8 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
   const bool is_flow = trend.saturated != true && (could_tell || account.kind().declared.has_value());
-  trend.only_in_flight =
-      is_flow && worst > Duration::zero() && end - oldest_open <= std::min(usual, (end - offers.from) / 4);
+  const Duration young = std::min(usual, (end - offers.from) / 4);
+  trend.only_in_flight = is_flow && worst > Duration::zero() && are_open_units_on_time(account, end, young, worst);
   return trend;
 }
 

@@ -18,7 +18,7 @@
 // Open units are merely in flight, and give no warning, if their kind has a workload or many offers, the system is
 // neither saturated nor stopped, and none has waited unusually long. That means longer than twice the worst latency, or
 // than a quarter of the time since the offers began. For a closed loop's last requests, only the first of these bounds
-// applies.
+// applies. Under a load that lasts until the end, neither applies to a unit that a live worker is executing on time.
 #pragma once
 
 #include <cstdint>
