@@ -89,7 +89,7 @@ Duration retry_round_cost(const Deployment& deployment, const Group& replicas) {
   const std::uint64_t copies = usually_asked(replicas) == Asked::leader ? replica.count : 1;
   const std::uint64_t bytes = request_load(deployment.estimate, deployment.group).payload_bytes + kRequestOverheadBytes;
   const Duration processing =
-      replica.handling + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
+      replica.handling_of(bytes) + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
   const PathEstimate path = direct_estimate(deployment.estimate).between(deployment.group.agents, replicas.agents);
   return repeated(std::max({processing, replica.transmission(copies * bytes), path.all_at_once().receiving(bytes)}),
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
