@@ -1,3 +1,4 @@
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client/request_load.hpp"
 
 #include <algorithm>
