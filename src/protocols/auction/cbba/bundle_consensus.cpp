@@ -1,5 +1,7 @@
 #include "protocols/auction/cbba/bundle_consensus.hpp"
 
+#include <algorithm>
+
 namespace conclave {
 
 namespace {
@@ -75,8 +77,10 @@ void take_in(BundleBeliefs& own, AgentId self, AgentRange group, AgentId from, c
         break;
     }
   }
-  for (std::size_t rank = 0; rank < own.heard.size(); rank++)
-    own.heard[rank] = std::max(own.heard[rank], table.heard[rank]);
+
+  // The times are taken by value, so that the compiler selects numbers instead of addresses.
+  const auto later = [](Time a, Time b) { return a < b ? b : a; };
+  std::transform(own.heard.begin(), own.heard.end(), table.heard.begin(), own.heard.begin(), later);
   own.heard[group.rank(from)] = now;
 }
 
