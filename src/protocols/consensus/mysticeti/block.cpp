@@ -1,7 +1,11 @@
 #include "protocols/consensus/mysticeti/block.hpp"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <utility>
+
+#include "core/hash.hpp"
 
 namespace conclave {
 
@@ -17,6 +21,11 @@ std::pair<std::uint64_t, std::uint32_t> round_and_author(const MysticetiRef& ref
 const bool mysticeti_laws = Law::add<MysticetiBlock>();
 
 }  // namespace
+
+std::uint64_t mysticeti_digest_hash(const Digest& digest) {
+  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
+  return chain({}, words[0], words[1], words[2], words[3]).low | 1U;
+}
 
 MysticetiRef MysticetiBlock::ref() const {
   const auto hash = [this] {
@@ -39,6 +48,20 @@ bool MysticetiBlock::well_formed(const Stake& stake) const {
       if (parent.round + 1 == round) previous.add(parent.author, stake);
     }
     return round == 1 || previous.weight() >= stake.quorum();
+  });
+}
+
+std::shared_ptr<const MysticetiParentIndex> MysticetiBlock::parent_index() const {
+  return parent_index_memo.get([this] {
+    MysticetiParentIndex index;
+    index.authors.reserve(parents.size());
+    index.digest_hashes.reserve(parents.size());
+    for (const MysticetiRef& parent : parents) {
+      index.authors.push_back(parent.author);
+      index.digest_hashes.push_back(mysticeti_digest_hash(parent.digest));
+      if (parent.round + 1 < round) index.older++;
+    }
+    return std::make_shared<const MysticetiParentIndex>(std::move(index));
   });
 }
 

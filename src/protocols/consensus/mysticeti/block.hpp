@@ -34,6 +34,18 @@ inline constexpr std::uint64_t kMysticetiRefBytes = 44;
 /// The approximate size of a block without its parents and requests.
 inline constexpr std::uint64_t kMysticetiBlockOverheadBytes = 100;
 
+/// The result is never 0. Two digests have the same one with a probability of 2^-63.
+std::uint64_t mysticeti_digest_hash(const Digest& digest);
+
+/// Every validator walks over a block's parents several times, so this form keeps what those walks read small.
+struct MysticetiParentIndex {
+  /// Both lists have an entry for each parent.
+  std::vector<std::uint32_t> authors;
+  std::vector<std::uint64_t> digest_hashes;
+  /// The number of parents that precede those of the previous round.
+  std::size_t older = 0;
+};
+
 struct MysticetiBlock : RecordOf<MysticetiBlock> {
   static constexpr std::string_view kName = "mysticeti_block";
   /// Rounds count from 1. The blocks of round 1 have no parents.
@@ -45,9 +57,10 @@ struct MysticetiBlock : RecordOf<MysticetiBlock> {
   std::vector<MysticetiRef> parents;
   std::vector<ClientRequestPtr> requests;
   Signature signature;
-  /// The two memos cache what follows from the fields, and are not encoded.
+  /// The memos cache what follows from the fields, and are not encoded.
   Memo<Digest> digest_memo{};
   Memo<bool> well_formed_memo{};
+  Memo<std::shared_ptr<const MysticetiParentIndex>> parent_index_memo{};
   /// True if the holder lacks the operations, and may send or store only the header (header.hpp). It is not encoded.
   bool header_only = false;
   static void fields(auto& self, auto& field) {
@@ -66,6 +79,7 @@ struct MysticetiBlock : RecordOf<MysticetiBlock> {
   /// True if the parents are in order, are of earlier rounds and include a quorum of the previous round, and if no
   /// request is null. `stake` must be that of the signer's group. The functions below require a well-formed block.
   bool well_formed(const Stake& stake) const;
+  std::shared_ptr<const MysticetiParentIndex> parent_index() const;
   /// Returns the block's parents of one round.
   std::span<const MysticetiRef> parents_in(std::uint64_t of_round) const;
   /// Returns the block's parents of one round and author.

@@ -36,10 +36,13 @@ bool MysticetiCommitter::certifies(const MysticetiDag& dag, const MysticetiBlock
   const std::span<const MysticetiDag::Vertex> voting_round = dag.round(block.round - 1);
   std::uint64_t weight = 0;
   std::uint32_t last_voter = stake.members();  // the blocks of one author are adjacent
-  for (const MysticetiRef& parent : block.parents_in(block.round - 1)) {
-    if (parent.author == last_voter || !candidate.votes.contains(dag.position(voting_round, parent))) continue;
-    last_voter = parent.author;
-    weight += stake.weight(parent.author);
+  const auto index = block.parent_index();
+  for (std::size_t at = index->older; at < index->authors.size(); at++) {
+    const std::uint32_t author = index->authors[at];
+    const std::size_t position = dag.has_equivocated(author) ? dag.position(voting_round, block.parents[at]) : author;
+    if (author == last_voter || !candidate.votes.contains(position)) continue;
+    last_voter = author;
+    weight += stake.weight(author);
     if (weight >= quorum) return true;
   }
   return false;

@@ -1,26 +1,13 @@
 #include "protocols/consensus/mysticeti/dag.hpp"
 
 #include <algorithm>
-#include <array>
-#include <bit>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include "core/assert.hpp"
-#include "core/hash.hpp"
 
 namespace conclave {
-
-namespace {
-
-/// The result is never 0. Two digests have the same one with a probability of 2^-63.
-std::uint64_t parent_digest_hash(const Digest& digest) {
-  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
-  return chain({}, words[0], words[1], words[2], words[3]).low | 1U;
-}
-
-}  // namespace
 
 bool MysticetiDag::has_quorum(std::uint64_t number) const {
   if (number <= discarded_ || number > highest()) return number == 0;
@@ -57,31 +44,38 @@ const MysticetiDag::Vertex* MysticetiDag::find(const MysticetiRef& ref) const {
 
 std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t from) const {
   const std::span<const MysticetiRef> parents = block.parents;
-  const Round* kept = nullptr;
-  for (std::uint64_t number = 0; from < parents.size(); from++) {
-    const MysticetiRef& parent = parents[from];
-    if (parent.round <= collected_) continue;
-    if (std::exchange(number, parent.round) != parent.round) {
-      if (number > highest()) break;
-      kept = &rounds_[number - discarded_ - 1];
-    }
+  const auto index = block.parent_index();
+  for (; from < index->older; from++)
+    if (parents[from].round > collected_ && !find(parents[from])) return from;
 
-    const std::uint64_t first = kept->marks[parent.author].digest_hash;
-    if (first == parent_digest_hash(parent.digest)) continue;
-    if (first == 0 || search(kept->vertices, parent) == kept->vertices.size()) break;
+  const std::uint64_t previous = block.round - 1;
+  if (previous <= collected_) return parents.size();
+  if (previous > highest()) return from;
+
+  const std::span<const ParentMark> marks = rounds_[previous - discarded_ - 1].marks;
+  for (; from < parents.size(); from++) {
+    const std::uint64_t first = marks[index->authors[from]].digest_hash;
+    if (first != index->digest_hashes[from] && (first == 0 || !find(parents[from]))) break;
   }
   return from;
 }
 
 template <class Visit>
-void MysticetiDag::each_parent(const MysticetiBlock& block, const Visit& visit) {
-  std::uint64_t number = 0;
-  Round* kept = nullptr;
-  for (const MysticetiRef& parent : block.parents) {
-    if (parent.round <= collected_) continue;
-    if (std::exchange(number, parent.round) != parent.round) kept = &rounds_[number - discarded_ - 1];
-    visit(parent, *kept, position(kept->vertices, parent));
-  }
+void MysticetiDag::each_parent(const MysticetiBlock& block, VoteSet Round::*settled, const Visit& visit) {
+  if (block.round - 1 <= collected_) return;
+  const auto visit_at = [&](std::size_t at) {
+    const MysticetiRef& parent = block.parents[at];
+    Round& kept = rounds_[parent.round - discarded_ - 1];
+    visit(parent, kept, position(kept.vertices, parent));
+  };
+
+  const auto index = block.parent_index();
+  for (std::size_t at = 0; at < index->older; at++)
+    if (block.parents[at].round > collected_) visit_at(at);
+
+  const VoteSet& skipped = rounds_[block.round - discarded_ - 2].*settled;
+  for (std::size_t at = index->older; at < index->authors.size(); at++)
+    if (!skipped.contains(index->authors[at]) || equivocators_.contains(index->authors[at])) visit_at(at);
 }
 
 std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const MysticetiBlock& from) const {
@@ -139,8 +133,9 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
   CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
 
-  each_parent(*block, [number](const MysticetiRef&, Round& kept, std::size_t at) {
+  each_parent(*block, &Round::with_next_child, [&](const MysticetiRef& parent, Round& kept, std::size_t at) {
     kept.marks[at].first_child_round = std::min(kept.marks[at].first_child_round, number);
+    if (parent.round + 1 == number) kept.with_next_child.add(parent.author, stake_.members());
   });
 
   while (highest() < number)
@@ -153,7 +148,7 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   vertex.block = block;
   vertex.arrival = ++arrivals_;
   ParentMark& mark = first ? own.marks[block->author] : own.marks.emplace_back();
-  mark.digest_hash = parent_digest_hash(vertex.digest);
+  mark.digest_hash = mysticeti_digest_hash(vertex.digest);
 
   covered_ = std::min(covered_, number - 1);
   latest_[block->author] = std::max(latest_[block->author], number);
@@ -165,12 +160,13 @@ const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) 
   if (vertex.ordered) return nullptr;
   CONCLAVE_ASSERT(unordered_with_requests_ > 0 || vertex.block->requests.empty());
   vertex.ordered = true;
+  rounds_[ref.round - discarded_ - 1].ordered.add(ref.author, stake_.members());
   unordered_with_requests_ -= !vertex.block->requests.empty();
   return &vertex;
 }
 
 void MysticetiDag::mark_parents_ordered(const MysticetiBlock& block, std::vector<MysticetiBlockPtr>& marked) {
-  each_parent(block, [&](const MysticetiRef& ref, const Round& kept, std::size_t at) {
+  each_parent(block, &Round::ordered, [&](const MysticetiRef& ref, const Round& kept, std::size_t at) {
     if (!kept.vertices[at].ordered) marked.push_back(mark_ordered(ref)->block);
   });
 }

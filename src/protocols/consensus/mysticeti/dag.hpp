@@ -54,6 +54,7 @@ class MysticetiDag {
   std::size_t position(std::span<const Vertex> vertices, const MysticetiRef& ref) const {
     return equivocators_.contains(ref.author) ? search(vertices, ref) : ref.author;
   }
+  bool has_equivocated(std::uint32_t author) const { return equivocators_.contains(author); }
   /// The index of the first parent from `from` on that is neither stored nor collected, or the number of parents.
   std::size_t first_missing(const MysticetiBlock& block, std::size_t from = 0) const;
   /// The positions of the blocks of a round that `from` descends from. Requires a round above collected().
@@ -88,6 +89,8 @@ class MysticetiDag {
     std::vector<Vertex> vertices;
     std::vector<ParentMark> marks;  ///< There is one for each vertex.
     WeightedVotes authors;
+    VoteSet with_next_child{};  ///< The authors of the blocks that have a child in the next round.
+    VoteSet ordered{};          ///< The authors of the blocks that are ordered.
   };
   /// Returns the block's position, or the size of `vertices` if it is not among them.
   std::size_t search(std::span<const Vertex> vertices, const MysticetiRef& ref) const;
@@ -95,9 +98,10 @@ class MysticetiDag {
     std::vector<Vertex>& vertices = rounds_[ref.round - discarded_ - 1].vertices;
     return vertices[position(vertices, ref)];
   }
-  /// Calls `visit(ref, round, position)` for each parent above collected(). Requires that none is missing.
+  /// Calls `visit(ref, round, position)` for each parent above collected(). Of the previous round, it skips the authors
+  /// in `settled`, unless they have equivocated. Requires that no parent is missing.
   template <class Visit>
-  void each_parent(const MysticetiBlock& block, const Visit& visit);
+  void each_parent(const MysticetiBlock& block, VoteSet Round::*settled, const Visit& visit);
 
   Stake stake_;
   /// The authors that have had several blocks in a round. Any other author's block is found without its digest.
