@@ -12,4 +12,4 @@ faults:
 stop_at: 20s
 checks: [agreement, integrity, total_order, certificates, catch_up, { progress: { within: 10s } }]
 expect:
-  values: { metrics.messages_by_kind.batch_fetch: 7, metrics.messages_by_kind.batches: 6, outcome.consensus.highest_view: 0 }
+  values: { metrics.messages_by_kind.batch_fetch: 10, metrics.messages_by_kind.batches: 9, outcome.consensus.highest_view: 0 }
