@@ -8,6 +8,7 @@
 
 #include "core/field_access.hpp"
 #include "core/messages/bundled_messages.hpp"
+#include "core/messages/message_steps.hpp"
 
 namespace conclave {
 
@@ -163,13 +164,8 @@ bool Moment::covers(const Meaning& meaning) const {
 }
 
 bool Moment::matches(const Record& message) const {
-  const auto selects = [&](const Record& part) { return covers(part.meaning()) && (!fields || fields->match(part)); };
-  for (const Record* part = &message; part; part = part->enclosed()) {
-    if (selects(*part)) return true;
-    for (std::size_t at = 0; const Record* forwarded = part->forwarded_message(at); at++)
-      if (matches(*forwarded)) return true;
-  }
-  return false;
+  return any_step(message,
+                  [this](const Record& part) { return covers(part.meaning()) && (!fields || fields->match(part)); });
 }
 
 bool is_or_encloses(const Record& message, const std::vector<const RecordType*>& kinds) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/messages/bundled_messages.hpp"
+#include "core/messages/message_steps.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -32,14 +33,7 @@ MessageSelector::MessageSelector(const MessageRule& rule) : when_(rule.when) {
 
 bool MessageSelector::selects(const Record& message) const {
   if (!is_or_encloses(message, kinds_)) return false;
-  if (!when_) return true;
-
-  return any_part(message, [this](const Record& part) {
-    if (meets_conditions(part)) return true;
-    for (std::size_t at = 0; const Record* forwarded = part.forwarded_message(at); at++)
-      if (meets_conditions(*forwarded)) return true;
-    return false;
-  });
+  return !when_ || any_step(message, [this](const Record& part) { return meets_conditions(part); });
 }
 
 bool MessageSelector::meets_conditions(const Record& part) const {

@@ -40,15 +40,16 @@ std::string_view innermost_kind(std::string_view kind, std::string_view body) {
 
 /// Like innermost_kind(), but a bundle has the kind of its first entry, as in first_content().
 std::string_view content_kind(std::string_view kind, std::string_view body) {
-  constexpr std::string_view kEntries = "\"entries\":[";
   const std::string_view innermost = innermost_kind(kind, body);
-  const std::size_t entries = body.find(kEntries);
-  const RecordType* type = entries == std::string_view::npos ? nullptr : find_record_type(innermost);
+  const RecordType* type = body.find(":[{") == std::string_view::npos ? nullptr : find_record_type(innermost);
   if (!type || !is_bundle(*type)) return innermost;
 
-  const std::string_view first = body.substr(entries + kEntries.size());
-  const std::string_view name = first.starts_with('{') ? LineFields::find_text(first, "name") : std::string_view();
-  return name.empty() ? innermost : innermost_kind(name, first);
+  // The first entry is the first record that begins inside the bundle's list.
+  constexpr std::string_view kRecordStart = "{\"name\":\"";
+  const std::size_t bundle = body.find(std::string(kRecordStart) + std::string(innermost) + '"');
+  const std::size_t entry = body.find(kRecordStart, body.find(":[{", bundle == std::string_view::npos ? 0 : bundle));
+  if (entry == std::string_view::npos) return innermost;
+  return content_kind(LineFields::find_text(body.substr(entry), "name"), body.substr(entry));
 }
 
 }  // namespace
