@@ -22,6 +22,7 @@
 //
 // What is promised, as long as a majority of the group is up with its state and from heal_at on: total order without
 // duplicates, first in, first out included, and without gaps for a member that is at most `history` bundles behind.
+// A member that has lost its state gets the order again from its start.
 // Not promised: anything among Byzantine members (`pbft` orders for them).
 //
 //   atomic_broadcast.cpp   inputs, delivery and progress reports
@@ -39,6 +40,7 @@
 #include "core/clock.hpp"
 #include "core/estimates/layer_holds.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/messages/bundled_messages.hpp"
 #include "core/promises.hpp"
 #include "core/timer_names.hpp"
 #include "protocols/consensus/client_load.hpp"
@@ -217,7 +219,7 @@ void AtomicBroadcast::settle(const View& view, Outbox& out) {
 
     if (const RecordPtr notice_of_copy = own_copies_.next()) {
       forward(view, Message{view.self, notice_of_copy}, out);
-    } else if (const auto next = resumed() ? log_.next() : std::nullopt) {
+    } else if (const auto next = log_.next()) {
       hand_over(view, *next, out);
     } else if (const std::vector<RecordPtr> notices = receipts_.take_notices(); !notices.empty()) {
       for (const RecordPtr& notice : notices) forward(view, Message{view.self, notice}, out);
@@ -279,8 +281,8 @@ std::vector<AgentId> AtomicBroadcast::witnesses_of(const Deployment& deployment)
   return witnesses;
 }
 
-/// Says how far this member has delivered. Authors confirm messages by it, and the witnesses tell this member where to
-/// continue if it loses its state. A receiver that is behind also notices its gap.
+/// Says how far this member has delivered. Authors confirm messages by it, and a receiver that is behind notices its
+/// gap.
 void AtomicBroadcast::report(const View& view, Outbox& out) {
   report_armed_ = false;
   if (log_.floor() > forgotten_) receipts_.forget(forgotten_ = log_.floor());
@@ -323,15 +325,17 @@ const bool registered =
          .summary = "total order within a group, agreed by consensus",
          .about =
              "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. Any minority "
-             "may crash, be cut off or lose its state; such members catch up afterwards. Messages to and from "
-             "other groups pass without a total order. Use it inside `exactly_once` and `fifo`.",
-         .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
+             "may crash, be cut off or lose its state. Such members catch up afterwards, and one without state gets "
+             "all messages again. Messages to and from other groups pass without a total order. Use it inside "
+             "`exactly_once`.",
+         .example = "- { group: peer, count: 5, stack: [exactly_once, atomic_broadcast, traffic], traffic: { "
                     "pattern: all } }",
          .traits = {.reads = "crypto",
                     .stack = {.role = StackRole::total_order},
                     .idle_when_silent = true,
                     .known_peers = true,
                     .assumptions = kAtomicBroadcastAssumptions}}) &&
+    declare_bundle(kRecordType<Bundle>) && declare_bundle(kRecordType<BundleHistory>) &&
     declare_rule_support("atomic_broadcast", {}) &&
     declare_promises("atomic_broadcast",
                      {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"}) &&

@@ -93,8 +93,7 @@ class AtomicBroadcast final : public Layer {
   /// Present from a restart without state until the member may vote again.
   struct Rejoining {
     Time since;
-    Census positions, terms;
-    Position position;
+    Census terms;
     std::uint64_t term = 0;
     std::uint64_t barrier = 0;       ///< the index of the member's first new bundle
     std::uint64_t matched = 0;       ///< the replica's log equals the leader's up to this index
@@ -142,7 +141,6 @@ class AtomicBroadcast final : public Layer {
   void on_blocked_timer(const View& view, AgentId sender, Outbox& out);
 
   // atomic_recovery.cpp
-  bool resumed() const { return !rejoining_ || rejoining_->positions.complete; }
   static AgentId next_member(const View& view, AgentId after);
   bool has_backlog_to(const View& view, AgentId asker) const;
   void on_bundle(const View& view, AgentId from, const BundlePtr& bundle);
@@ -164,7 +162,6 @@ class AtomicBroadcast final : public Layer {
   void apply(const View& view, const BundleHistory& history, Outbox& out);
   void ask_to_rejoin(const View& view, Outbox& out);
   void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
-  bool has_heard_witnesses(const View& view) const;
   void owe_report_to_all(const View& view);
   void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);
   bool admits_while_rejoining(AgentId from, const Record& message, Outbox& out) const;
@@ -177,7 +174,7 @@ class AtomicBroadcast final : public Layer {
   const Duration round_trip_;
   const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
   const bool reliable_;         ///< a layer outside retransmits
-  /// The members that get every report, and remember this member's position for it.
+  /// The members that get every report, by which they notice that they are behind.
   const std::vector<AgentId> witnesses_;
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;

@@ -150,13 +150,11 @@ struct RejoinAnswer : RecordOf<RejoinAnswer> {
   Duration sent{};
   bool voter = false;  ///< false if the sender is rejoining too
   std::uint64_t term = 0;
-  Position position;            ///< the last position that the rejoining member has reported to the sender
   std::uint64_t delivered = 0;  ///< the index up to which the sender has delivered
   static void fields(auto& self, auto& field) {
     field("sent", self.sent);
     field("voter", self.voter);
     field("term", self.term);
-    field("position", self.position);
     field("delivered", self.delivered);
   }
 };

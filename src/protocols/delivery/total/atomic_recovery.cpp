@@ -12,7 +12,8 @@
 // Rejoining. Raft assumes that votes and log entries survive a crash. A member without state could vote twice in a
 // term, or elect a leader that lacks a committed entry. So it takes four steps:
 //
-//   1. It asks the others how far it had delivered, and continues from there.
+//   1. It asks the others how far they have delivered, and catches up from the start of the order, because the protocol
+//      inside has lost its state too.
 //   2. When every election in which it may have voted is over, it asks for their terms. The answers overlap every
 //      majority. From then on its replica follows leaders of at least the highest term.
 //   3. It has a new bundle ordered. Every entry that it acknowledged before the crash precedes that bundle or is void.
@@ -33,6 +34,7 @@
 #include "core/quorum.hpp"
 #include "protocols/consensus/raft/messages.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
+#include "words/delivery/order_replay.hpp"
 
 namespace conclave::atomic {
 namespace {
@@ -109,7 +111,7 @@ void AtomicBroadcast::note_committed(AgentId from, std::uint64_t index) {
 }
 
 void AtomicBroadcast::watch_for_gap(const View& view, Outbox& out) {
-  if (catch_up_.armed || !resumed() || committed_ <= log_.delivered()) return;
+  if (catch_up_.armed || committed_ <= log_.delivered()) return;
   catch_up_ = {.armed = true, .from = log_.delivered(), .since = view.now, .beyond_gap = {}};
   out.set_timer(timer(kCatchUp), fetch_after_);
 }
@@ -211,7 +213,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
 
 void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history,
                                  Outbox& out) {
-  if (!resumed() || history->through <= log_.delivered()) return;
+  if (history->through <= log_.delivered()) return;
   for (const OrderedBundle& ordered : history->bundles)
     if (ordered.bundle && !view.peers.contains(ordered.bundle->author)) return;  // The message is corrupted.
 
@@ -236,7 +238,7 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
   gap.from = catch_up_.source;
   gap.first = log_.delivered() + 1;
   gap.last = history->after;
-  gap.reason = "no member has them any more";
+  gap.reason = kBeyondHistory;
   out.emit(std::move(gap));
 
   log_.skip_to(history->after);
@@ -274,21 +276,8 @@ void AtomicBroadcast::ask_to_rejoin(const View& view, Outbox& out) {
 }
 
 void AtomicBroadcast::on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const {
-  out.send(from, share(RejoinAnswer{.sent = rejoin.sent,
-                                    .voter = !rejoining_,
-                                    .term = term_,
-                                    .position = receipts_.position(from),
-                                    .delivered = log_.delivered()}));
-}
-
-/// True if half of the witnesses have answered. A majority of a large group need not include any of them.
-bool AtomicBroadcast::has_heard_witnesses(const View& view) const {
-  const auto answered = [this](AgentId id) {
-    const auto answer = rejoining_->positions.voters.find(id);
-    return answer != rejoining_->positions.voters.end() && answer->second;
-  };
-  return witnesses_.size() + 1 == view.peers.count ||
-         2 * static_cast<std::size_t>(std::ranges::count_if(witnesses_, answered)) >= witnesses_.size();
+  out.send(from, share(RejoinAnswer{
+                     .sent = rejoin.sent, .voter = !rejoining_, .term = term_, .delivered = log_.delivered()}));
 }
 
 /// This member has passed over bundles whose authors it does not know, and they may wait for its report.
@@ -299,32 +288,19 @@ void AtomicBroadcast::owe_report_to_all(const View& view) {
 void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer) {
   if (!rejoining_ || Time(answer.sent) < rejoining_->since) return;
 
-  const auto count = [&](Census& census) {
-    census.voters[from] = answer.voter;
-    std::uint32_t voters = 0;
-    for (const auto& [id, voter] : census.voters) voters += voter;
-    const std::uint32_t n = view.peers.count;
-    return census.complete = voters > n - crash_quorum(n) || census.voters.size() + 1 == n;
-  };
-
   note_committed(from, answer.delivered);
-  if (!rejoining_->positions.complete) {
-    if (answer.position.delivered > rejoining_->position.delivered) rejoining_->position = answer.position;
-    // Witnesses that are down are awaited only until the question is repeated.
-    const bool asked_again = Time(answer.sent) > rejoining_->since;
-    rejoining_->positions.complete = count(rejoining_->positions) && (asked_again || has_heard_witnesses(view));
-    if (rejoining_->positions.complete) {
-      owe_report_to_all(view);
-      log_.skip_to(rejoining_->position.delivered);
-      skipped_ = rejoining_->position.skipped;
-    }
-  }
 
   // A candidate discards its votes after at most twice the election timeout.
   const bool elections_over = Time(answer.sent) >= rejoining_->since + repeated(options_.election_timeout, 2);
   if (rejoining_->terms.complete || !elections_over) return;
   rejoining_->term = std::max(rejoining_->term, answer.term);
-  count(rejoining_->terms);
+
+  Census& census = rejoining_->terms;
+  census.voters[from] = answer.voter;
+  std::uint32_t voters = 0;
+  for (const auto& [id, voter] : census.voters) voters += voter;
+  const std::uint32_t n = view.peers.count;
+  census.complete = voters > n - crash_quorum(n) || census.voters.size() + 1 == n;
 }
 
 /// True if the replica of a rejoining member may see this message.

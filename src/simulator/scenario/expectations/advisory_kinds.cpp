@@ -137,8 +137,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "Most messages were heartbeats or replies to them, judging by a sample.", "`heartbeats`, `options`"},
     {"never_awaited", AdvisoryLevels::warning, "A Python coroutine was never awaited."},
     {"never_began", AdvisoryLevels::either,
-     "An outage, a group's workload or a change of members was due after the end of the run. For a recorded track it "
-     "is a note.",
+     "An outage, a group's workload or a change of members was due after the end of the run. For recorded tracks it "
+     "is a note, unless none begins.",
      "`option`, `due_ns`, `end_ns`; `spared_by`"},
     {"no_dependencies", AdvisoryLevels::note, "No message had a dependency that could test a partial order."},
     {"no_effect", AdvisoryLevels::either, "A setting [cannot have an effect](results.md#settings-without-an-effect).",
@@ -158,6 +158,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"one_of_several_leaders", AdvisoryLevels::note,
      "A fault at a given time selects [one leader](fault-rules.md#the-leader) of the round.", "`group`, `leaders`"},
     {"option_advice", AdvisoryLevels::note, "Another value of an option may suit the scenario better.", "`option`"},
+    {"order_gap", AdvisoryLevels::either,
+     "A member has missed a part of the total order. It warns if the protocol is your own.", "`group`, `members`"},
     {"other", AdvisoryLevels::either, "A user's component gave only a text."},
     {"outside_access", AdvisoryLevels::note, "Python code reached outside the simulation, or tried to."},
     {"passed_over_jobs", AdvisoryLevels::note, "Jobs expired without starting, while later ones completed.", "`jobs`"},
