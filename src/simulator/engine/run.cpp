@@ -38,7 +38,11 @@ std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simula
 }
 
 /// Gives the readers in the options what they need before the first event of a run or a rehearsal.
-void connect_link_readers(Simulation& simulation, const Placement& placement, const RunOptions& options) {
+void connect_readers(Simulation& simulation, const Placement& placement, const RunOptions& options) {
+  for (Observer* observer : options.observers)
+    if (auto* reader = dynamic_cast<LeaderChoiceReader*>(observer))
+      reader->set_leader_choices(simulation.agents.leader_choices);
+
   if (options.faults) share_link_cuts(simulation, placement.hosts, *options.faults);
   if (options.link_rates) {
     options.link_rates->set_links(simulation.topology, simulation.network.link_faults);
@@ -53,7 +57,7 @@ RunEnd rehearse_named(const RunParts& parts, const Scenario& variant, const RunO
       rebuild_simulation(*parts.simulation, variant, parts.profiles, parts.hosts);
   if (inspect) inspect(*rebuilt, parts.placement);
   rebuilt->agents.behaviour_changes.stop_watching();
-  connect_link_readers(*rebuilt, parts.placement, options);
+  connect_readers(*rebuilt, parts.placement, options);
   LateStarts subscribed(*rebuilt, options.observers);
   const std::unique_ptr<Executor> made =
       with_pauses(std::make_unique<ExactExecutor>(*rebuilt, options.poll), *rebuilt, options, nullptr, nullptr);
@@ -70,7 +74,7 @@ RunEnd rehearse_named(const RunParts& parts, const Scenario& variant, const RunO
 RunResult execute(PreparedRun& prepared, const RunOptions& options) {
   const RunParts& parts = *prepared.parts_;
   Simulation& simulation = *parts.simulation;
-  connect_link_readers(simulation, parts.placement, options);
+  connect_readers(simulation, parts.placement, options);
   if (options.computations) simulation.meters.computation_readers.push_back(options.computations);
   const auto recorder = options.step_log ? std::make_unique<StepRecorder>(simulation, *options.step_log) : nullptr;
   LateStarts subscribed(simulation, options.observers);

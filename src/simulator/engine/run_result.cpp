@@ -4,6 +4,7 @@
 
 #include "core/units.hpp"
 #include "observers/ledgers/run_logs.hpp"
+#include "simulator/engine/agents/leader_history.hpp"
 #include "simulator/engine/ending/idle_run.hpp"
 #include "simulator/engine/network/usage.hpp"
 #include "simulator/engine/queues/shared_links.hpp"
@@ -70,6 +71,11 @@ void record_leaders(const Simulation& simulation, const NamedLeaders* named, Run
     const AgentId leader = fault.leader_only ? simulation.agents.leader_choices.at(choice++)->leader() : kNobody;
     if (leader != kNobody) result.leaders_found.emplace(fault.entry, leader);
   }
+
+  for (const auto& each : simulation.agents.leader_choices)
+    if (each->has_seen_leader()) result.led_groups.push_back(each->group());
+  for (const auto& history : simulation.agents.leader_histories)
+    if (history->has_seen_leader()) result.led_groups.push_back(history->group());
 
   // A limit counts as triggered from its start, even if it has no link.
   for (std::size_t i = 0; named && i < scenario.link_faults.size(); i++)

@@ -43,6 +43,8 @@ struct RunResult {
   bool trace_omitted = false;  ///< for its size; set by whoever records the run
   /// The agents that `[leader]` at a given time has selected, by entry of `faults`. A group without a leader has none.
   std::multimap<std::uint32_t, AgentId> leaders_found{};
+  /// The groups that had a leader at some time. It covers at least those in which `[leader]` has selected nobody.
+  std::vector<AgentRange> led_groups{};
   std::shared_ptr<const RunLogs> logs{};  ///< It owns `end.logs`.
   bool end_moved = false;                 ///< by RunOptions::end_rule, so `end` is before `stop_at`
   /// By entry of the scenario's link faults; see LinkFaults::first_effects().

@@ -123,8 +123,8 @@ TEST_CASE("the seed decides the role of an agent that is sampled or that can be 
 TEST_CASE("only a fault after the shortest election timeout could have found a leader") {
   const Scenario scenario = replicas_with("", "raft");
   const Group& replicas = scenario.roster.groups().front();
-  CHECK_FALSE(sparing_without_leader(replicas, Time(milliseconds(150)), scenario));
-  CHECK(sparing_without_leader(replicas, Time(milliseconds(151)), scenario));
+  CHECK_FALSE(sparing_without_leader(replicas, Time(milliseconds(150)), true, scenario));
+  CHECK(sparing_without_leader(replicas, Time(milliseconds(151)), false, scenario));
 }
 
 TEST_CASE("only a certain and earlier crash leaves a fault without agents") {

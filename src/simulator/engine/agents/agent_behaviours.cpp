@@ -7,6 +7,7 @@
 #include "core/assert.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/groups/executor_layer.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/groups/own_layer.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "simulator/engine/agents/leader_history.hpp"
@@ -15,6 +16,7 @@
 #include "simulator/engine/steps/stack_elements.hpp"
 #include "simulator/engine/windowed/windowed.hpp"
 #include "simulator/scenario/faults/link_leaders.hpp"
+#include "simulator/scenario/groups/stack_components.hpp"
 
 namespace conclave {
 
@@ -38,10 +40,22 @@ std::size_t position_of_group(AgentId member, const Roster& roster) {
   return static_cast<std::size_t>(&roster.group_of(member) - roster.groups().data());
 }
 
+/// Returns kNobody unless a component of the stack depends on one fixed member.
+AgentId fixed_coordinator(const GroupSection& section, AgentRange members) {
+  for (const StackComponent& component : stack_components(section))
+    for (const Assumption& assumption : component.info->traits.assumptions) {
+      if (assumption.condition != Assumed::live_coordinator) continue;
+      const std::uint32_t rank = option_in<std::uint32_t>(component.options, assumption.rank_option).value_or(0);
+      if (rank < members.count) return members[rank];
+    }
+  return kNobody;
+}
+
 LeaderRule leader_rule_of(std::size_t position, const Simulation& simulation) {
   const Group& group = simulation.scenario.roster.groups()[position];
   const ProtocolCatalog::Chosen& protocol = simulation.plan.options->stack(position).protocol;
-  return {group, leader_order(protocol.name, protocol.options, group)};
+  return {group, leader_order(protocol.name, protocol.options, group),
+          fixed_coordinator(simulation.scenario.groups[position], group.agents)};
 }
 
 Duration leader_lookahead(const Simulation& simulation) {
@@ -142,10 +156,11 @@ StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, 
 
 const LeaderChoice& AgentBehaviours::choose_leader(AgentId member, Time at, Simulation& simulation) {
   const std::size_t position = position_of_group(member, simulation.scenario.roster);
-  LeaderChoice& choice = *simulation.agents.leader_choices.emplace_back(
-      std::make_unique<LeaderChoice>(leader_rule_of(position, simulation), at, leader_lookahead(simulation)));
-  leader_observers_[position].push_back(leader_observer(choice));
-  return choice;
+  const auto choice =
+      std::make_shared<LeaderChoice>(leader_rule_of(position, simulation), at, leader_lookahead(simulation));
+  simulation.agents.leader_choices.push_back(choice);
+  leader_observers_[position].push_back(leader_observer(*choice));
+  return *choice;
 }
 
 void AgentBehaviours::record_wanted_leaders(Simulation& simulation) {

@@ -1,22 +1,24 @@
 #include "simulator/engine/agents/leader_choice.hpp"
 
-#include <algorithm>
-
 #include "core/assert.hpp"
 
 namespace conclave {
 
 LeaderChoice::LeaderChoice(LeaderRule rule, Time at, Duration lookahead)
-    : rule_(std::move(rule)), at_(at), observed_until_(at - lookahead), latest_(rule_.group().count) {
+    : rule_(std::move(rule)), at_(at), observed_until_(at - lookahead), best_(rule_.group().count) {
   CONCLAVE_ASSERT(lookahead >= Duration::zero());
 }
 
-void LeaderChoice::note_sent(AgentId sender, Time now, const Meaning& meaning) {
-  CONCLAVE_ASSERT(rule_.group().contains(sender));
-  if (now >= observed_until_) return;
+void LeaderChoice::note_effect(AgentId member, Time now, const Effect& effect) {
+  CONCLAVE_ASSERT(rule_.group().contains(member));
+  if (now >= observed_until_) {
+    if (!has_later_sign_ && rule_.sign_in(member, effect)) has_later_sign_ = true;
+    return;
+  }
 
-  std::optional<LeaderRule::Progress>& latest = latest_[rule_.group().rank(sender)];
-  latest = std::max(latest, rule_.progress_of(meaning));
+  const std::optional<LeaderSign> sign = rule_.sign_in(member, effect);
+  std::optional<LeaderSign>& best = best_[rule_.group().rank(member)];
+  if (sign && sign->outranks(best)) best = sign;
 }
 
 bool LeaderChoice::bypasses(const View& view) const {
@@ -26,9 +28,10 @@ bool LeaderChoice::bypasses(const View& view) const {
 }
 
 AgentId LeaderChoice::choose() const {
-  const auto furthest = std::max_element(latest_.begin(), latest_.end());
-  if (!*furthest) return kNobody;
-  return rule_.leader(**furthest, rule_.group()[static_cast<std::size_t>(furthest - latest_.begin())]);
+  std::optional<LeaderSign> best;
+  for (const std::optional<LeaderSign>& sign : best_)
+    if (sign && sign->outranks(best)) best = sign;
+  return rule_.leader(best);
 }
 
 }  // namespace conclave

@@ -13,26 +13,22 @@ LeaderHistory::LeaderHistory(LeaderRule rule, std::vector<Time> times, Duration 
   CONCLAVE_ASSERT(std::ranges::is_sorted(times_) && lookahead >= Duration::zero());
 }
 
-void LeaderHistory::note_sent(AgentId sender, Time now, const Meaning& meaning) {
-  const std::optional<LeaderRule::Progress> progress = rule_.progress_of(meaning);
-  if (!progress) return;
+void LeaderHistory::note_effect(AgentId member, Time now, const Effect& effect) {
+  const std::optional<LeaderSign> sign = rule_.sign_in(member, effect);
+  if (!sign) return;
 
   const auto first = static_cast<std::size_t>(std::ranges::upper_bound(times_, now + lookahead_) - times_.begin());
-  while (leads_.size() <= first) leads_.push_back(leads_.back());
+  while (best_.size() <= first) best_.push_back(best_.back());
 
-  for (std::size_t i = first; i < leads_.size(); i++) {
-    std::optional<Lead>& lead = leads_[i];
-    if (!lead || *progress > lead->progress || (*progress == lead->progress && sender < lead->sender))
-      lead = Lead{*progress, sender};
-  }
+  for (std::size_t i = first; i < best_.size(); i++)
+    if (sign->outranks(best_[i])) best_[i] = sign;
 }
 
 AgentId LeaderHistory::leader_at(Time at) const {
   const auto position = static_cast<std::size_t>(std::ranges::lower_bound(times_, at) - times_.begin());
   CONCLAVE_ASSERT(position < times_.size() && times_[position] == at);
 
-  const std::optional<Lead>& lead = leads_[std::min(position, leads_.size() - 1)];
-  return lead ? rule_.leader(lead->progress, lead->sender) : kNobody;
+  return rule_.leader(best_[std::min(position, best_.size() - 1)]);
 }
 
 }  // namespace conclave

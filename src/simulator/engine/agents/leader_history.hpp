@@ -16,21 +16,18 @@ class LeaderHistory {
 
   AgentRange group() const { return rule_.group(); }
   /// The steps of different agents need not come in the order of their times.
-  void note_sent(AgentId sender, Time now, const Meaning& meaning);
-  /// The leader at one of the times by the messages so far, or kNobody. It is final once the run has reached that time.
+  void note_effect(AgentId member, Time now, const Effect& effect);
+  /// The leader at one of the times by the signs so far, or kNobody. It is final once the run has reached that time.
   AgentId leader_at(Time at) const;
+  /// True if the group has shown a leader at any time so far.
+  bool has_seen_leader() const { return rule_.leader(best_.back()) != kNobody; }
 
  private:
-  struct Lead {
-    LeaderRule::Progress progress;
-    AgentId sender;
-  };
-
   const LeaderRule rule_;
   const std::vector<Time> times_;
   const Duration lookahead_;
-  /// The furthest lead before each of the first times. The last entry also holds for all further times.
-  std::vector<std::optional<Lead>> leads_{std::nullopt};
+  /// The best sign before each of the first times. The last entry also holds for all further times.
+  std::vector<std::optional<LeaderSign>> best_{std::nullopt};
 };
 
 }  // namespace conclave

@@ -67,7 +67,7 @@ struct LeaderSearch {
   }
 };
 
-/// Lets a trial observe the leaders of a fault that already has guessed agents in their place.
+/// Lets a run observe the leaders of a fault that already has guessed agents in their place.
 void keep_leaders_wanted(const LinkFault& written, LinkFault& named) {
   for (std::size_t i = 0; i < written.directions.size(); i++) {
     const LinkDirection& direction = written.directions[i];
@@ -189,9 +189,15 @@ std::unique_ptr<const NamedLeaders> name_link_leaders(const Scenario& scenario, 
   auto named = std::make_unique<NamedLeaders>(NamedLeaders{scenario, {}});
   std::multimap<Time, LinkFault*> by_time;
   for (LinkFault& fault : named->scenario.link_faults) by_time.emplace(fault.from, &fault);
-  for (const auto& [time, fault] : by_time)
-    for (const AgentId leader : search.name_leaders(*fault))
+  for (const auto& [time, fault] : by_time) {
+    const LinkFault written = *fault;
+    const std::vector<AgentId> leaders = search.name_leaders(*fault);
+    for (const AgentId leader : leaders)
       if (leader != kNobody) named->agents.emplace(fault->entry, leader);
+
+    // The run must show whether such a group ever has a leader.
+    if (std::ranges::count(leaders, kNobody) > 0) keep_leaders_wanted(written, *fault);
+  }
   return named;
 }
 

@@ -23,7 +23,7 @@ class Agents {
  public:
   std::unique_ptr<KeyRing> keys;
   Processors processors;
-  std::vector<std::unique_ptr<LeaderChoice>> leader_choices;
+  LeaderChoices leader_choices;
   /// One for each group whose leader a link fault has left unnamed, as it has in a trial run.
   std::vector<std::shared_ptr<const LeaderHistory>> leader_histories;
   BehaviourChanges behaviour_changes;

@@ -105,6 +105,10 @@ Standing standing_in_group(const BehaviourFault& fault, const Group& group, cons
 
 AgentScope::AgentScope(const Scenario& scenario) : scenario_(scenario) {
   if (!scenario.suspects.empty()) with_suspects_ = scenario.roster;
+  for (const BehaviourFault& fault : scenario.faults)
+    for (const AgentId id : fault.agents)
+      if (fault.has_suspects && !fault.leader_only && scenario.suspects.contains(id)) marked_by_report_.insert(id);
+
   const auto is_benign = [](const BehaviourFault& fault) {
     return fault_class_of(fault.behaviour.name) == FaultClass::benign;
   };
@@ -130,6 +134,12 @@ void AgentScope::plan(Roster& observed) {
       continue;
     }
 
+    if (fault.leader_only) {
+      const PossibleFault excuse = excuse_in_group(fault, planned.group_of(fault.agents.front()));
+      has_later_start_ |= excuse.standing != Standing::cooperative && !excuse.begins_at_first_report;
+      continue;
+    }
+
     const Group* group = nullptr;
     PossibleFault excuse{};
     for (const AgentId id : fault.agents) {
@@ -148,6 +158,38 @@ void AgentScope::plan(Roster& observed) {
     }
   }
   observed.advance(kStartOfRun);
+}
+
+void AgentScope::set_leader_choices(const LeaderChoices& choices) {
+  std::size_t position = 0;
+  for (const BehaviourFault& fault : scenario_.faults)
+    if (fault.leader_only)
+      awaited_leaders_.emplace(fault.behaviour.window.from, AwaitedLeader{&fault, choices.at(position++)});
+}
+
+void AgentScope::resolve_leaders(Time now) {
+  while (!awaited_leaders_.empty() && awaited_leaders_.begin()->first <= now) {
+    const BehaviourFault& fault = *awaited_leaders_.begin()->second.fault;
+    const AgentId leader = awaited_leaders_.begin()->second.choice->leader();
+    awaited_leaders_.erase(awaited_leaders_.begin());
+    if (leader == kNobody) continue;
+
+    if (fault.has_suspects) mark_suspect(leader, fault.behaviour.name);
+    if (!observed_) continue;
+
+    const PossibleFault excuse = excuse_in_group(fault, scenario_.roster.group_of(leader));
+    if (excuse.standing == Standing::cooperative) continue;
+    if (excuse.begins_at_first_report) {
+      possible_.emplace(leader, excuse);
+    } else {
+      observed_->plan_period(leader, excuse.standing, excuse.period);
+    }
+  }
+}
+
+void AgentScope::mark_suspect(AgentId id, std::string_view behaviour) {
+  with_suspects_->mark(id, fault_class_of(behaviour));
+  if (observed_) observed_->mark(id, FaultClass::benign);
 }
 
 AgentScope::PossibleFault AgentScope::excuse_in_group(const BehaviourFault& fault, const Group& group) const {
@@ -191,10 +233,8 @@ bool AgentScope::reads_record(const RecordType& kind) const {
 
 void AgentScope::observe(const Event& event) {
   const auto* report = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
-  if (report && with_suspects_ && scenario_.suspects.contains(event.agent)) {
-    with_suspects_->mark(event.agent, fault_class_of(report->behaviour));
-    if (observed_) observed_->mark(event.agent, FaultClass::benign);
-  }
+  if (report || has_later_start_) resolve_leaders(event.time);
+  if (report && marked_by_report_.contains(event.agent)) mark_suspect(event.agent, report->behaviour);
 
   if (!observed_) return;
   if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent))
@@ -203,6 +243,7 @@ void AgentScope::observe(const Event& event) {
 }
 
 void AgentScope::finish(Time end) {
+  resolve_leaders(end);
   if (observed_) observed_->advance(end);
 }
 

@@ -4,7 +4,8 @@
 // promised checks and derived bounds read that plan. Observers get a roster that follows the run instead:
 //
 //   - An agent is cooperative until its behaviour begins. A behaviour begins at its `from`, or at its first report if
-//     that is earlier. One that selects its agent during the run begins at its first report.
+//     that is earlier. From its `from` on, `[leader]` counts like the selected agent's number. A behaviour that
+//     finds its agent by a protocol step begins at its first report.
 //   - A behaviour that acts like a link rule leaves its agent cooperative. If it loses messages, the agent is excused
 //     when its stack needs reliable links or the losses outlast `heal_at`, unless its whole group loses messages.
 //     Where a loss cannot hold up later messages, the excuse covers only the time from its first loss to its last.
@@ -35,6 +36,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -43,11 +45,12 @@
 #include "core/advisory.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "simulator/engine/agents/leader_choice.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace conclave {
 
-class AgentScope final : public Observer {
+class AgentScope final : public Observer, public LeaderChoiceReader {
  public:
   /// Borrows the scenario.
   explicit AgentScope(const Scenario& scenario);
@@ -61,6 +64,7 @@ class AgentScope final : public Observer {
 
   /// Puts this observer ahead of the others, if a roster can change.
   void subscribe(std::vector<Observer*>& observers);
+  void set_leader_choices(const LeaderChoices& choices) override;
   EventKinds interests() const override;
   bool reads_record(const RecordType& kind) const override;
   void observe(const Event& event) override;
@@ -78,13 +82,24 @@ class AgentScope final : public Observer {
     Time first_report = kNever;
   };
 
+  /// A behaviour of `[leader]` that has not begun.
+  struct AwaitedLeader {
+    const BehaviourFault* fault;
+    std::shared_ptr<const LeaderChoice> choice;
+  };
+
   void plan(Roster& observed);
+  /// Marks the leaders of the behaviours that have begun by this time.
+  void resolve_leaders(Time now);
+  void mark_suspect(AgentId id, std::string_view behaviour);
   PossibleFault excuse_in_group(const BehaviourFault& fault, const Group& group) const;
   void note_report(AgentId id, std::string_view behaviour, Time now);
 
   const Scenario& scenario_;
-  std::optional<Roster> observed_;       ///< It is empty if all behaviours are benign.
-  std::optional<Roster> with_suspects_;  ///< It is empty if the scenario has no suspects.
+  std::optional<Roster> observed_;                      ///< It is empty if all behaviours are benign.
+  std::optional<Roster> with_suspects_;                 ///< It is empty if the scenario has no suspects.
+  std::set<AgentId> marked_by_report_;                  ///< The suspects that become faulty when they report an effect.
+  std::multimap<Time, AwaitedLeader> awaited_leaders_;  ///< The key is the behaviour's start.
   /// The behaviours that change their agents' standing only when they report an effect.
   std::multimap<AgentId, PossibleFault> possible_;
   /// The behaviours that silence the last agents of the scenario, and therefore change no standing.

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/faults/fault_traits.hpp"
@@ -16,6 +17,7 @@
 #include "core/link_rule.hpp"
 #include "core/meaning.hpp"
 #include "core/messages/bundled_messages.hpp"
+#include "core/messages/message_steps.hpp"
 #include "core/record.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
@@ -152,8 +154,18 @@ std::uint64_t affected_messages(const FaultInjected& fault) {
   return std::min(fault.count, fault.changed_copies.value_or(fault.count));
 }
 
-std::string no_leader_text(Time at) {
-  return "there was no leader at " + rounded(at - kStartOfRun);
+bool was_led(AgentRange group, const RunResult& result) {
+  return std::ranges::count(result.led_groups, group) > 0;
+}
+
+std::string no_leader_text(const Group& group, Time at, const RunResult& result) {
+  const std::string text = "there was no leader at " + rounded(at - kStartOfRun);
+  if (was_led(group.agents, result)) return text;
+  if (find_component(ProtocolKind::kName, group.protocol)->built_in) return text + ", or at any other time";
+  return fmt::format(
+      "{}, or at any other time; `{}` must name its leader in the event `view_entered`, or give the leader's messages "
+      "the role `proposal` and a view",
+      text, group.protocol);
 }
 
 std::string due_after_end(Time due, Time end) {
@@ -225,9 +237,7 @@ bool FaultCoverage::reads_record(const RecordType& kind) const {
 
 void FaultCoverage::observe(const Event& event) {
   if (event.kind == EventKind::sent) {
-    for (const Record* part = event.record.get(); part; part = part->enclosed())
-      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
-        sent_phases_.emplace(phase);
+    add_phases_of(*event.record, sent_phases_);
     return;
   }
 
@@ -436,8 +446,9 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, bool is_disturbe
   std::optional<Sparing> sparing;
   if (why.empty() && fault.leader_only && !result.leaders_found.contains(fault.entry)) {
     const Time at = fault.behaviour.window.from;
-    why = no_leader_text(at);
-    sparing = sparing_without_leader(scenario_.roster.group_of(fault.agents.front()), at, scenario_);
+    const Group& group = scenario_.roster.group_of(fault.agents.front());
+    why = no_leader_text(group, at, result);
+    sparing = sparing_without_leader(group, at, was_led(group.agents, result), scenario_);
   } else if (why.empty()) {
     if (!has_reported) why = unsent_kinds_text(kinds, sent);
     if (why.empty()) sparing = sparing_of(fault, whole.candidates, has_reported, scenario_);
@@ -450,7 +461,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, bool is_disturbe
     why = kinds.empty() ? "nothing that it applies to happened while it was active"
                         : "no such message was sent by these agents while it was active";
   warning = idle_fault_warning(std::move(warning), why, sparing, whole.candidates);
-  if (whole.first.window.from <= result.end.at && !fault.has_suspects &&
+  if (whole.first.window.from <= result.end.at && (!fault.has_suspects || !whole.leaders.empty()) &&
       standing_under(fault.behaviour.name) == Standing::byzantine)
     warning.text += "; its agents still count as Byzantine";
   return warning;
@@ -467,9 +478,14 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, bool is_disturb
   std::string why = link_obstacle_of(whole, result);
   std::optional<Sparing> sparing;
   if (why.empty() && result.leaders_found.count(fault.entry) < led_groups.size()) {
-    why = no_leader_text(fault.from);
-    for (const AgentRange group : led_groups)
-      if (!sparing) sparing = sparing_without_leader(scenario_.roster.group_of(group.first), fault.from, scenario_);
+    const std::vector<AgentId> found = found_leaders(fault.entry, result);
+    for (const AgentRange members : led_groups) {
+      if (std::ranges::any_of(found, [members](AgentId leader) { return members.contains(leader); })) continue;
+      const Group& group = scenario_.roster.group_of(members.first);
+      why = no_leader_text(group, fault.from, result);
+      sparing = sparing_without_leader(group, fault.from, was_led(members, result), scenario_);
+      if (!sparing) break;
+    }
   } else if (why.empty()) {
     why = unsent_kinds_text(kinds, sent);
     if (why.empty()) sparing = sparing_of(fault, whole.candidates, scenario_);

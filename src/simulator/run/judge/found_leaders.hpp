@@ -10,10 +10,16 @@
 namespace conclave {
 
 /// Returns the leaders that this entry of `faults` has selected, one for each group.
+inline std::vector<AgentId> found_leaders(std::uint32_t entry, const RunResult& result) {
+  std::vector<AgentId> leaders;
+  for (const auto& [fault, leader] : result.leaders_found)
+    if (fault == entry) leaders.push_back(leader);
+  return leaders;
+}
+
 inline std::vector<std::string> found_leader_names(std::uint32_t entry, const RunResult& result, const Roster& roster) {
   std::vector<std::string> names;
-  for (const auto& [fault, leader] : result.leaders_found)
-    if (fault == entry) names.push_back(roster.name(leader));
+  for (const AgentId leader : found_leaders(entry, result)) names.push_back(roster.name(leader));
   return names;
 }
 

@@ -114,7 +114,7 @@ std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts&
   return spared_by_timing(candidates, fault.from, scenario);
 }
 
-std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const Scenario& scenario) {
+std::optional<Sparing> sparing_without_leader(const Group& group, Time at, bool was_led, const Scenario& scenario) {
   const ProtocolCatalog::Chosen& protocol =
       std::ranges::find(scenario.groups, group.name, &GroupSection::name)->protocol;
   const ComponentInfo& component = *find_component(ProtocolKind::kName, protocol.name);
@@ -123,7 +123,7 @@ std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const
   // With random timeouts, the first election can end at any time after the shortest of them.
   const bool could_lead =
       replica.leader_timeout_spread.empty()
-          ? !component.built_in || depends_on_seed(scenario)
+          ? was_led && (!component.built_in || depends_on_seed(scenario))
           : at > Time(option_in<Duration>(&protocol.options, replica.leader_timeout).value_or(Duration()));
   if (!could_lead) return std::nullopt;
   return Sparing{"chance", fmt::format("with this seed, there was no leader at {}", rounded(at - kStartOfRun))};

@@ -34,8 +34,9 @@ std::optional<Sparing> sparing_of(const BehaviourFault& fault, const CandidateCo
                                   const Scenario& scenario);
 std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts& candidates, const Scenario& scenario);
 
-/// Returns nothing unless, with another seed, the group could have had a leader at that time.
-std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const Scenario& scenario);
+/// Returns nothing unless, with another seed, the group could have had a leader at that time. `was_led` is
+/// true if it had one at another time of this run.
+std::optional<Sparing> sparing_without_leader(const Group& group, Time at, bool was_led, const Scenario& scenario);
 
 /// True if, with every seed, all agents of the behaviour have crashed for good before it begins.
 bool has_only_crashed_agents(const BehaviourFault& fault, const Scenario& scenario);
