@@ -146,20 +146,25 @@ void compare_changes(const Group& group, const MemberPlan& plan, const FinishedR
 /// An agent waits at its first recorded place until the time of that row.
 void compare_tracks(const Group& group, const GroupPlaces& places, const FinishedRun& run, Advisories& advisories) {
   std::size_t late = 0;
+  bool has_begun = false;
   Time first = kNever;
   for (const AgentTrack& track : places.given) {
     const std::vector<Waypoint>& points = track.points;
-    if (points.size() < 3 || points[1].place != points[0].place || points[1].time < run.result.end.at) continue;
+    if (points.size() < 3 || points[1].place != points[0].place || points[1].time < run.result.end.at) {
+      has_begun |= std::ranges::any_of(points, [&](const Waypoint& point) { return point.place != points[0].place; });
+      continue;
+    }
     late++;
     first = std::min(first, points[1].time);
   }
+  if (late == 0) return;
 
-  // A recording is often longer than the run, so this is no mistake in the scenario.
-  if (late > 0)
-    advisories.notes.push_back(never_began_warning(
-        fmt::format("agents.{}.places", group.name),
-        fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name), first,
-        run.result.end.at));
+  // A recording is often longer than the run, so that is no mistake as long as some track begins.
+  std::vector<Advisory>& findings = has_begun ? advisories.notes : advisories.warnings;
+  findings.push_back(
+      never_began_warning(fmt::format("agents.{}.places", group.name),
+                          fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name),
+                          first, run.result.end.at));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "core/faults/fault_traits.hpp"
 #include "core/messages/kind_passed_over.hpp"
 #include "core/messages/message_selected.hpp"
+#include "core/messages/message_steps.hpp"
 #include "core/messages/record_path.hpp"
 #include "core/messages/rule_stack.hpp"
 #include "core/text/join_text.hpp"
@@ -23,6 +24,16 @@ std::string shown_message_id(std::string id) {
   std::ranges::replace_if(
       id, [](char c) { return c < ' ' || c > '~'; }, '?');
   return id;
+}
+
+/// True for a phase that a protocol can have although a run does not reach it, such as a view change or a checkpoint.
+/// Proposals and votes need no such occasion.
+bool is_occasional_phase(const Moment& phase) {
+  return std::ranges::any_of(record_type_names(), [&phase](const std::string& kind) {
+    const RecordPtr blank = find_record_type(kind)->make(nullptr);
+    const Meaning meaning = blank->meaning();
+    return phase.covers(meaning) && meaning.role != MessageRole::proposal && meaning.role != MessageRole::vote;
+  });
 }
 
 }  // namespace
@@ -56,9 +67,7 @@ bool RuleCoverage::reads_record(const RecordType& kind) const {
 
 void RuleCoverage::observe(const Event& event) {
   if (event.kind == EventKind::sent) {
-    for (const Record* part = event.record.get(); part; part = part->enclosed())
-      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
-        sent_phases_.emplace(phase);
+    add_phases_of(*event.record, sent_phases_);
 
     const auto rule =
         std::ranges::find_if(priority_rules_, [&](const auto& each) { return each.second.selects(*event.record); });
@@ -95,8 +104,7 @@ Advisories RuleCoverage::advisories() const {
     const Use& use = uses_[i];
     if (use.messages == 0 && use.passed_over.empty() && !use.has_given_priority &&
         (has_rule_layer_ || rules_[i].priority))
-      found.warn("unused_rule", fmt::format("`{}` selected no message{}", path, unused_rule_hint(rules_[i])),
-                 {{"option", path}});
+      warn_of_unused_rule(i, found);
 
     warn_of_missing_fields(i, found);
     warn_of_kinds_passed_over(i, found);
@@ -116,14 +124,30 @@ Advisories RuleCoverage::advisories() const {
   return found;
 }
 
-std::string RuleCoverage::unused_rule_hint(const MessageRule& rule) const {
-  if (rule.when && rule.when->phase && !sent_phases_.empty()) {
-    const Moment of_phase{.phase = rule.when->phase};
-    const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
-    if (std::ranges::none_of(sent, [&](const std::string& phase) { return of_phase.covers({.phase = phase}); }))
-      return fmt::format(", because none had the phase `{}`: {}", *of_phase.phase, suggestion(*of_phase.phase, sent));
+void RuleCoverage::warn_of_unused_rule(std::size_t position, Advisories& found) const {
+  const MessageRule& rule = rules_[position];
+  const std::string path = message_rule_path(position);
+  const std::string problem = fmt::format("`{}` selected no message", path);
+  const Moment wanted{.phase = rule.when ? rule.when->phase : std::nullopt};
+  const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
+  const auto is_wanted = [&wanted](const std::string& phase) { return wanted.covers({.phase = phase}); };
+  if (!wanted.phase || std::ranges::any_of(sent, is_wanted)) {
+    found.warn("unused_rule", problem + unused_rule_hint(rule), {{"option", path}});
+    return;
   }
 
+  const std::string& phase = *wanted.phase;
+  const std::string text = fmt::format("{}, because none had the phase `{}`: {}", problem, phase,
+                                       sent.empty() ? "these messages declare no phases" : suggestion(phase, sent));
+  if (!sent.empty() && is_occasional_phase(wanted)) {
+    found.warn("unused_rule", text, {{"option", path}});
+  } else {
+    found.warn("unknown_name", text,
+               {{"option", path + ".when.phase"}, {"name", phase}, {"nearest", nearest(phase, sent)}});
+  }
+}
+
+std::string RuleCoverage::unused_rule_hint(const MessageRule& rule) const {
   std::vector<std::string> plain;
   for (const GroupSection& group : scenario_.groups)
     if (!rule_layer_position(scenario_.resolved, group.stack)) plain.push_back(group.name);

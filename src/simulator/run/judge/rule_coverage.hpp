@@ -38,6 +38,8 @@ class RuleCoverage final : public Observer {
     std::string first_unknown;                                 ///< a clause that describes the first of them
   };
 
+  /// The warning fails the run if the rule names a phase that the protocol lacks.
+  void warn_of_unused_rule(std::size_t position, Advisories& found) const;
   std::string unused_rule_hint(const MessageRule& rule) const;
   void warn_of_missing_fields(std::size_t position, Advisories& found) const;
   void warn_of_kinds_passed_over(std::size_t position, Advisories& found) const;
