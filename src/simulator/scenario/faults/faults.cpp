@@ -32,7 +32,6 @@ struct Claim {
   std::string behaviour;  ///< empty if it conflicts with no other
   TimeWindow window;
   std::optional<Moment> when;
-  bool silences;
   std::vector<AgentRange> agents;
   Location at;
   std::size_t position;  ///< The position of its entry in `faults`, as they are written.
@@ -69,29 +68,19 @@ std::string span(const TimeWindow& window) {
                                 : fmt::format("from {} until {}", from, text(window.until - kStartOfRun));
 }
 
-/// An agent can have several behaviours, but no two of a kind at one time, and none that could never act because
-/// another one silences the agent all the while. Stops combine with each other (host/process.hpp).
+/// An agent can have several behaviours, but no two of a kind at one time. Stops combine with each other
+/// (host/process.hpp).
 bool claim(Claim&& wanted, Claims& claims, Draft& draft) {
   for (const Claim& earlier : claims) {
+    if (earlier.behaviour != wanted.behaviour || is_stop(wanted.behaviour)) continue;
     const std::optional<AgentId> both = in_both(wanted.agents, earlier.agents);
-    if (!both || earlier.behaviour.empty() || (is_stop(earlier.behaviour) && is_stop(wanted.behaviour))) continue;
+    if (!both || !earlier.window.overlaps(wanted.window)) continue;
+    if (earlier.when && wanted.when && !earlier.when->overlaps(*wanted.when)) continue;
+
     const std::string name = draft.scenario.roster.name(*both);
-    const std::string line = earlier.place() + " says so";
-    if (earlier.behaviour == wanted.behaviour) {
-      if (!earlier.window.overlaps(wanted.window)) continue;
-      if (earlier.when && wanted.when && !earlier.when->overlaps(*wanted.when)) continue;
-      draft.diagnostics.error(wanted.at,
-                              fmt::format("{} is `{}` already {}", name, wanted.behaviour, span(earlier.window)), line);
-      return false;
-    }
-    const bool idle = earlier.silences && earlier.window.covers(wanted.window);
-    if (!idle && !(wanted.silences && wanted.window.covers(earlier.window))) continue;
-    const Claim& silent = idle ? earlier : wanted;
-    const Claim& vain = idle ? wanted : earlier;
     draft.diagnostics.error(wanted.at,
-                            fmt::format("{} is `{}` {}: nothing of `{}`, {}, could be seen", name, silent.behaviour,
-                                        span(silent.window), vain.behaviour, span(vain.window)),
-                            earlier.place() + " has the other one");
+                            fmt::format("{} is `{}` already {}", name, wanted.behaviour, span(earlier.window)),
+                            earlier.place() + " says so");
     return false;
   }
   claims.push_back(std::move(wanted));
@@ -297,14 +286,12 @@ void read_fault(const Value& entry, std::size_t position, bool lasts_zero, Claim
   if (!check_window(fault.behaviour.window, entry, draft)) return;
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
-  const bool silences = fault.behaviour.silences && !moment;  // until that moment it can do other things
   fault.leader_only = leaders && !chosen.empty() && chosen.front().count > 0;
   if (leaders && fault.behaviour.window.from == kStartOfRun) return report_leader_before_run(at, draft.diagnostics);
   // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
   const bool combines = leaders || may_overlap(fault.behaviour);
-  if (combines) claims.push_back({{}, {}, {}, false, chosen, at, position});
-  if (!combines &&
-      !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at, position}, claims, draft))
+  if (combines) claims.push_back({{}, {}, {}, chosen, at, position});
+  if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, chosen, at, position}, claims, draft))
     return;
   if (!check_height(chosen, claims, at, draft)) return;
   assign_fault(chosen, moment, fault, draft);

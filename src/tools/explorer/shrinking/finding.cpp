@@ -182,8 +182,8 @@ Weakness weakness_of(const Finding& found) {
           std::max(faults_in(found.document).size(), kShortFaults) - kShortFaults};
 }
 
-/// A scenario is invalid if an agent is down throughout one of its behaviours. So this returns the scenario's faults
-/// without such agents, or nothing if the schedule leaves the faults as they are.
+/// A behaviour whose agents are down throughout never triggers, which fails a run. So this returns the scenario's
+/// faults without such agents, or nothing if the schedule leaves the faults as they are.
 std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, const Schedule& schedule) {
   std::optional<FaultList> faults;
   // From the end, so that the positions of the others stay valid.
