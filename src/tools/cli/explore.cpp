@@ -293,11 +293,7 @@ void print_finding(const Finding& found, const std::string& out) {
 
 /// Uses the standard error, so that the standard output holds only the result.
 void print_first_violation(const FirstViolation& violation) {
-  const std::string when =
-      violation.schedules ? "after " + counted(*violation.schedules, "schedule") : "without a search";
-  fmt::print(stderr,
-             "`{}` is violated {}: {}\nshrinking the counterexample; Ctrl-C ends this early and still saves it\n",
-             violation.check, when, violation.text);
+  fmt::print(stderr, "{}", first_violation_text(violation));
   std::fflush(stderr);
 }
 

@@ -1,11 +1,22 @@
 #include "tools/explorer/search_control.hpp"
 
+#include <fmt/format.h>
+
 #include <stdexcept>
 #include <utility>
 
+#include "core/text/wording.hpp"
 #include "simulator/process/interrupt.hpp"
 
 namespace conclave {
+
+std::string first_violation_text(const FirstViolation& violation) {
+  const std::string when =
+      violation.schedules ? "after " + counted(*violation.schedules, "schedule") : "without a search";
+  return fmt::format(
+      "`{}` is violated {}: {}\nshrinking the counterexample; Ctrl-C ends this early and still saves it\n",
+      violation.check, when, violation.text);
+}
 
 std::string crash_of(const Workers::Ended& ended) {
   return ended.crash.empty() && ended.output.empty() ? "exit code 0 in the middle of an execution" : ended.crash;

@@ -23,6 +23,9 @@ struct FirstViolation {
   std::optional<std::uint64_t> schedules;  ///< the schedules so far; nothing if the scenario fails as it is written
 };
 
+/// Returns two lines: the violation, and what an interrupt does from now on.
+std::string first_violation_text(const FirstViolation& violation);
+
 struct ExplorationMonitor {
   std::function<double()> elapsed_s;            ///< the time since the command began; also called in child processes
   std::function<void(std::uint64_t)> progress;  ///< called several times per second with the number of schedules

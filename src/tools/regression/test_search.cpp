@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdio>
 
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
@@ -91,7 +92,12 @@ TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& optio
     // protocol can have those, and `expect` cannot state them.
     ExplorationOptions checked = request;
     checked.strict = request.strict || options.strict;
-    const std::optional<ExplorationResult> result = explore(checked, {options.elapsed_s, [](std::uint64_t) {}});
+    const auto show_violation = [&scenario](const FirstViolation& violation) {
+      fmt::print(stderr, "{}: {}", scenario.string(), first_violation_text(violation));
+      std::fflush(stderr);
+    };
+    const std::optional<ExplorationResult> result =
+        explore(checked, {options.elapsed_s, [](std::uint64_t) {}, show_violation});
     return result ? judge_search(*result, request) : TestSearch{.failure = "the search was interrupted"};
   } catch (const SavedCrash& crash) {
     return {.failure = indented(crash.what(), 2), .counterexample = crash.file};

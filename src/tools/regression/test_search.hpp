@@ -30,7 +30,8 @@ struct TestSearch {
 
 bool asks_for_search(const std::filesystem::path& scenario);
 
-/// Searches in a child process. Requires asks_for_search(). The result means nothing after an interrupt.
+/// Searches in a child process. Requires asks_for_search(). A violation goes to the standard error before it is
+/// shrunk. After an interrupt, the result means nothing unless it has a counterexample.
 TestSearch search_as_test(const std::filesystem::path& scenario, const SuiteOptions& options);
 
 }  // namespace conclave

@@ -148,6 +148,7 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
   std::map<fs::path, Folder> folders = read_folders(selection, options.update);
   SuiteResult result;
   bool goes_on = true;
+  bool ends_with_counterexample = false;  // An interrupt has cut its shrinking short.
   const auto add = [&](SuiteCase each) {
     goes_on = each.test.failure.empty() || !options.fail_fast;
     report(result.cases.emplace_back(std::move(each)));
@@ -178,7 +179,11 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     const bool may_be_accepted =
         each.test.failure.empty() || judged.record || trial.verdict.status == RunStatus::passed;
     if (each.found && may_be_accepted && asks_for_search(scenario)) add_search(scenario, options, each);
-    if (each.search && interrupt_asked) return false;
+    if (each.search && interrupt_asked) {
+      ends_with_counterexample = !each.search->counterexample.empty();
+      if (ends_with_counterexample) add(std::move(each));
+      return false;
+    }
 
     if (judged.record && (!each.search || each.search->failure.empty()))
       folder.found[scenario.filename()] = *judged.record;
@@ -190,9 +195,13 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     return misses_record(scenario, trial, folders.at(scenario.parent_path()).expected, options);
   };
 
-  for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
-    if (goes_on && (!run_trials(batch, options, {is_mismatch, compare}) || interrupt_asked)) return std::nullopt;
+  for (const std::vector<fs::path>& batch : batches_of(selection.scenarios)) {
+    if (!goes_on || ends_with_counterexample) break;
+    const bool is_complete = run_trials(batch, options, {is_mismatch, compare}) && !interrupt_asked;
+    if (!is_complete && !ends_with_counterexample) return std::nullopt;
+  }
   result.not_run = selection.scenarios.size() - result.cases.size();
+  if (ends_with_counterexample) return result;
 
   if (options.update) {
     std::optional<std::vector<fs::path>> written = write_folders(folders, selection);

@@ -53,10 +53,11 @@ struct SuiteCase {
 struct SuiteResult {
   std::vector<SuiteCase> cases;
   std::vector<std::filesystem::path> updated;  ///< expected.txt files that were rewritten
-  std::size_t not_run = 0;                     ///< the scenarios that `fail_fast` has given up
+  std::size_t not_run = 0;                     ///< the scenarios that were given up after a failure
 };
 
-/// Calls `report` for each case, in order. Returns nothing if it was interrupted. Throws UserError.
+/// Calls `report` for each case, in order. Returns nothing if it was interrupted, unless the interrupted search has
+/// saved a counterexample: the result then ends with that case, and nothing is updated. Throws UserError.
 std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const SuiteOptions& options,
                                      const std::function<void(const SuiteCase&)>& report);
 
