@@ -38,7 +38,7 @@ struct RunCause {
   };
 
   /// The fault that a cause describes. The test of causes can rule it out.
-  enum class Fault : std::uint8_t { none, of_agents, link_limit };
+  enum class Fault : std::uint8_t { none, of_agents, link_limit, link_delay };
 
   /// Returns the text with the options in brackets, as in "3 views timed out (`timeout`)".
   std::string sentence() const {

@@ -135,7 +135,8 @@ std::vector<RunCause::Fault> ruled_out_faults(const CauseJson& test, const Value
 
   std::vector<RunCause::Fault> ruled_out{RunCause::Fault::of_agents};
   const auto is_link_fault = [&](std::size_t fault) { return faults[fault].type == ListedFault::Type::link; };
-  if (std::ranges::none_of(needed, is_link_fault)) ruled_out.push_back(RunCause::Fault::link_limit);
+  if (std::ranges::none_of(needed, is_link_fault))
+    ruled_out.insert(ruled_out.end(), {RunCause::Fault::link_limit, RunCause::Fault::link_delay});
   return ruled_out;
 }
 
