@@ -175,6 +175,7 @@ struct GroupSection {
   std::uint32_t count = 0;
   std::vector<std::string> stack;  ///< outermost first: layers, then one protocol
   Duration handling{};             ///< time that an agent spends on each input
+  Duration handling_per_mb{};      ///< further time for each MB of an input
   std::vector<std::string> hosts;  ///< names of hosts, `*` for any text; empty for all
   std::optional<WorkloadSection> workload;
   ProtocolCatalog::Chosen protocol;
@@ -297,7 +298,6 @@ struct Scenario {
   bool strict = false;  ///< a warning fails the run
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
-  std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
   Advisories advisories;                      ///< found while loading
   bool stop_early = false;                    ///< see run/judge/settled_end.hpp
   std::optional<Duration> stop_after_work;    ///< see run/judge/work_end.hpp
