@@ -68,7 +68,8 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
       replaces_instance_(deployment.instance > 0),
       batch_bytes_(
           bytes_within(narrower(deployment.estimate.of(deployment.group.agents).bandwidth,
-                                path_within(deployment).shared.each_sender),
+                                narrower(path_within(deployment).shared.each_sender,
+                                         path_within(deployment).receivers.handling_rate())),
                        options.election_timeout / 3)),
       full_bytes_(full_bundle_bytes(options, deployment)),
       round_trip_(path_within(deployment).round_trip()),
