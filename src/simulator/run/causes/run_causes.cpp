@@ -15,6 +15,7 @@
 #include "observers/ledgers/served_work.hpp"
 #include "simulator/run/advice/oversized_batches.hpp"
 #include "simulator/run/causes/broken_assumptions.hpp"
+#include "simulator/run/causes/lasting_delays.hpp"
 #include "simulator/run/causes/link_options.hpp"
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/fault_log.hpp"
@@ -321,6 +322,7 @@ RunCauses find_run_causes(const RunFacts& facts, const RunEvidence& evidence, co
   const bool has_open = std::ranges::any_of(measurements.work, [](const WorkCount& each) { return each.open() > 0; });
   if (causes.empty() && undone.is_overdue && has_open && result.end.at >= Time(run.scenario.stop_at))
     causes.push_back({"the run ended at " + text(run.scenario.stop_at), RunCause::reason, {"stop_at"}});
+  add_lasting_delays(evidence, causes);
   return ordered_causes(std::move(causes), run);
 }
 
