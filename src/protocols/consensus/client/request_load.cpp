@@ -1,10 +1,10 @@
-#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client/request_load.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <string>
 
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client/mempool.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "words/consensus/mempool.hpp"
