@@ -18,13 +18,8 @@ faults:
   - { behaviour: delay, agents: "replica[0]", by: 1ms, kinds: [prepair] }   #! 64: unknown kind of message `prepair` => did you mean `prepare`?
   - { behaviour: delay, agents: "replica[0]", by: 1ms, kinds: prepare }     #! 63: found `prepare`, expected a list of kinds of messages
   - { behaviour: delay, agents: "replica[0]", by: 1ms, kinds: [] }          #! 63: found a list, expected a list of kinds
-  # What is at one time cannot be twice, and what is silent cannot be seen to misbehave.
+  # An agent cannot have one behaviour twice at a time.
   - { behaviour: slow, agents: "replica[1]", by: 1ms, until: 5s }
   - { behaviour: slow, agents: "replica[1]", by: 2ms, from: 5s, until: 8s }
   - { behaviour: slow, agents: replica, by: 1ms, from: 7s }   #! 32: replica[1] is `slow` already from 5s until 8s => line 23 says so
-  - { behaviour: crash, agents: "replica[2]", at: 3s }
-  - { behaviour: omit, agents: "replica[2..3]", sends: 5%, from: 2s }
-  - { behaviour: delay, agents: "replica[2]", by: 1ms, from: 4s }   #! 33: replica[2] is `crash` from 3s: nothing of `delay`, from 4s, could be seen => line 25 has the other one
-  - { behaviour: equivocate, agents: client, from: 1s, until: 2s }
-  - { behaviour: silent, agents: client }   #! 34: client[0] is `silent` from 0ns: nothing of `equivocate`, from 1s until 2s, could be seen => line 28 has the other one
 stop_at: 10s

@@ -545,9 +545,16 @@ class DiagnosticsTest(RulesTest):
         result = self.run_json(self.scenario("{ order: none }, { kinds: [letter] }"))
         self.assertEqual(["`messages[1]` selected no message; only the first rule that selects a message applies"],
                          self.advice(result, "warning", "unused_rule"))
-        result = self.run_json(PROJECT / "scenarios/delivery/pbft_with_layer.yaml", "--set",
-                               "messages=[{ when: { phase: comit } }]")
-        self.assertRegex(self.advice(result, "warning", "unused_rule")[0], "did you mean `commit`")
+
+    def test_a_phase_that_the_protocol_lacks_fails_the_run(self):
+        def warning(phase, kind, code):
+            result = self.run_json(PROJECT / "scenarios/delivery/pbft_with_layer.yaml", "--set",
+                                   f"messages=[{{ when: {{ phase: {phase} }} }}]", code=code)
+            return self.advice(result, "warning", kind)[0]
+
+        self.assertIn("did you mean `commit`", warning("comit", "unknown_name", CHECK_FAILED))
+        self.assertIn("none had the phase `echo`", warning("echo", "unknown_name", CHECK_FAILED))
+        self.assertIn("none had the phase `view_change`", warning("view_change", "unused_rule", OK))
 
     def test_a_field_that_no_selected_message_has_warns(self):
         result = self.run_json(self.scenario("{ conversation: job }"), code=CHECK_FAILED)

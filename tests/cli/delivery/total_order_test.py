@@ -130,11 +130,36 @@ class OwnMessages(TotalOrderTest):
         self.assertIn("0:1a", heard[2])
         self.assertNotIn("1:1a", heard[2])
 
+    def test_kinds_looks_into_a_bundle_too(self):
+        slow = "faults=[{ link: slow, by: 100ms, kinds: [write] }]"
+        self.assertGreater(self.run_json(REGISTER, "--set", slow)["performance"]["latency_ns"]["mean"], 100e6)
+
     def test_the_shipped_register_needs_the_order(self):
         stack = "agents.replica.stack=[exactly_once, fifo, {}witness, register]"
         self.run_json(REGISTER, "--strict", "--set", stack.format("sequencer, "))
         failed = self.expect(CHECK_FAILED, self.conclave("run", REGISTER, "--set", stack.format("")))
         self.assertRegex(failed.stdout, r"write 1 is \d+ at replica")
+
+
+class LostState(TotalOrderTest):
+    KILL = 'faults=[{ behaviour: process_kill, agents: "replica[2]", at: 510ms, lasts: 20ms }]'
+
+    def gaps(self, *changes):
+        """Runs the register without its checker, and returns the warnings about gaps."""
+        result = self.run_json(REGISTER, "--set", self.KILL, "--set", "checks=[]", *changes)
+        return [each["text"] for each in result["advisories"] if (each["kind"], each["level"]) == ("order_gap", "warning")]
+
+    def test_atomic_broadcast_replays_the_order(self):
+        result = self.run_json(REGISTER, "--set", self.KILL)
+        self.assertEqual([], [each for each in result["advisories"] if each["kind"] in ("order_gap", "excused_duplicates")])
+
+    def test_a_short_history_leaves_a_gap(self):
+        self.assertEqual(["replica[2] missed a part of the total order that no member still had; raise `history`"],
+                         self.gaps("--set", "agents.replica.atomic_broadcast.history=5"))
+
+    def test_a_sequencer_leaves_a_gap(self):
+        gap, = self.gaps("--set", "agents.replica.stack=[exactly_once, sequencer, witness, register]")
+        self.assertIn("replica[2] restarted without state, and `sequencer` does not repeat", gap)
 
 
 class OtherGroups(TotalOrderTest):

@@ -75,11 +75,13 @@ class Plan(CliTest):
         report = self.result(service({"requests": 2}), faults=faults, stop_after_work="1s", code=CHECK_FAILED)
         self.assertEqual(2, "".join(report["warnings"]).count("never triggered: it was due at 8 s"))
 
-    def test_a_track_that_never_begins_gets_a_note(self):
-        cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
-        for begins, expected in ((0, []), (9, []), (50, [("agents.car.places", 50)])):
-            self.write("track.csv", f"agent,time_s,x,y\n0,{begins},0,0\n0,60,30,40\n")
-            self.assertEqual(expected, self.never_began(cars, "note", promised_checks=False))
+    def test_a_track_that_never_begins_gets_a_note_and_the_run_fails_if_none_does(self):
+        cars = [{"group": "car", "count": 2, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
+        late = [("agents.car.places", 50)]
+        for first, second, level, code, expected in ((0, 9, "note", OK, []), (9, 50, "note", OK, late),
+                                                     (50, 55, "warning", CHECK_FAILED, late)):
+            self.write("track.csv", f"agent,time_s,x,y\n0,{first},0,0\n0,60,30,40\n1,{second},0,0\n1,60,40,30\n")
+            self.assertEqual(expected, self.never_began(cars, level, code=code, promised_checks=False))
 
     def test_a_probable_column_of_cores_is_a_warning(self):
         for title, cell, keys, warns in (("processors_req", 3, {}, True), ("pe", 64, {}, True), ("memory", 64, {}, False),

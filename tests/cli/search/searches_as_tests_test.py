@@ -3,10 +3,11 @@
 import json
 import re
 import shlex
+import subprocess
 import unittest
 from xml.etree import ElementTree
 
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, end
 
 # Without a reliable layer, `fifo` misses the loss of its last message.
 FIFO = """\
@@ -56,6 +57,19 @@ class Findings(SearchTest):
         for each in self.cases("results/found", "tests/bug_1_a.yaml", code=CHECK_FAILED):
             self.assertFalse(each["passed"])
             self.assertNotIn("explore:", (self.folder / each["file"]).read_text())
+
+    def test_a_violation_is_reported_at_once_and_survives_an_interrupt(self):
+        self.write("a.yaml", BROKEN)
+        self.write("b.yaml", SOUND.replace("schedules: 30", "schedules: 1000000"))
+        process = subprocess.Popen([PROGRAM, "test", ".", "--jobs=1"], cwd=self.folder, env=clean_environment(), text=True,
+                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, process)
+        self.assertRegex(process.stderr.readline(), "a.yaml: `conservation` is violated after")
+
+        process.terminate()
+        printed, _ = process.communicate(timeout=TIME_LIMIT_S)
+        self.assertIn("the search violates `conservation`", printed)
+        self.assertTrue((self.folder / "results/found/a.yaml").exists())
 
     def test_every_format_has_it(self):
         self.write("a.yaml", BROKEN)
