@@ -234,8 +234,8 @@ Duration registration_queue_time(const MemberOptions& options, const PathEstimat
   if (block == 0) return path.fan_in(kSmallMessage) - path.worst;
 
   // A collector handles its block, and the elector then has one input from each collector.
-  return path.fan_in(kSmallMessage, 2 * (block + 2)) + path.worst + time_to_receive(path, kSignedProfileBytes * members) +
-         repeated(path.receivers.verify, members);
+  return path.fan_in(kSmallMessage, 2 * (block + 2)) + path.worst +
+         time_to_receive(path, kSignedProfileBytes * members) + repeated(path.receivers.verify, members);
 }
 
 void derive_planning(MemberOptions& options, const PathEstimate& path, Derivation& derivation) {

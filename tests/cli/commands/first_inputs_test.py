@@ -110,7 +110,14 @@ class FirstInputs(CliTest):
     def test_a_difference_in_throughput_without_saturation_is_explained(self):
         self.write("s.yaml", PBFT)
         self.write("w.yaml", "scenario: s.yaml\ndesigns: { near: {}, far: { platform.star.latency: 12ms } }\n")
-        self.assertIn("only by the work in flight", self.said("sweep", "run", "w.yaml"))
+        for command in ("run", "status"):
+            self.assertIn("only by the work in flight", self.said("sweep", command, "w.yaml"))
+
+    def test_no_design_is_said_to_keep_up_unless_its_runs_show_it(self):
+        """The first request ends after 1 s of the 2 s of offers."""
+        self.write("s.yaml", PBFT + "platform: { star: { latency: 100ms } }")
+        self.write("w.yaml", "scenario: s.yaml\ndesigns: { near: {}, far: { platform.star.latency: 104ms } }\n")
+        self.assertNotIn("keep up", self.said("sweep", "run", "w.yaml"))
 
     def notes(self, text, kind):
         return [each["text"] for each in self.run_json(self.write("s.yaml", text))["advisories"] if each["kind"] == kind]

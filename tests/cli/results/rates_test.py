@@ -68,6 +68,27 @@ class Server(conclave.Agent):
         self.serve()
 """
 
+BATCHES = """\
+import conclave
+
+
+@conclave.protocol("batches", traits=conclave.Traits(serves="calls"))
+class Batches(conclave.Agent):
+    def on_start(self):
+        self.waiting = []
+        self.set_timer(1, 2)
+
+    def on_request(self, number, payload_bytes):
+        self.waiting.append(number)
+        self.emit(conclave.WorkUnitStarted(kind="calls", number=number, request=number))
+
+    def on_timer(self, batch):
+        for _ in range(60 if batch < 5 else len(self.waiting)):
+            self.emit(conclave.WorkUnitEnded(kind="calls", number=self.waiting.pop(0)))
+        if self.waiting:
+            self.set_timer(batch + 1, 2)
+"""
+
 
 class LedgerTest(WorkloadTest):
     def result(self, scenario, **options):
@@ -185,14 +206,31 @@ class Saturation(LedgerTest):
 
     def test_other_rises_of_the_backlog_are_no_saturation(self):
         faults = {"loss": {"link": "loss", "probability": "30%"},
-                  "a pipeline that fills": {"link": "slow", "by": "20s"},
-                  "a pipeline of random length": {"link": "jitter", "mean": "8s", "distribution": "exponential"},
-                  "some take long": {"link": "slow", "by": "20s", "probability": "30%"},
                   "one jump": {"link": "slow", "by": "300ms", "from": "6s"},
                   "a pause": {"behaviour": "pause", "agents": "sink", "from": "6s", "until": "8s"}}
         for name, fault in faults.items():
             with self.subTest(name):
                 self.assertIs(False, self.timing(senders({"every": "10ms", "duration": "10s"}, faults=[fault]))["saturated"])
+
+    def test_a_large_shortfall_without_an_overload_gives_no_answer(self):
+        """In each case, at most 72% of the messages arrive while they are offered."""
+        faults = {"a pipeline that fills": {"link": "slow", "by": "20s"},
+                  "a pipeline that has filled": {"link": "slow", "by": "4s"},
+                  "a pipeline that becomes longer": {"link": "slow", "by": "3s", "from": "3s"},
+                  "a pipeline of random length": {"link": "jitter", "mean": "8s", "distribution": "exponential"},
+                  "some take long": {"link": "slow", "by": "20s", "probability": "30%"},
+                  "an outage until after the last offer": {"behaviour": "pause", "agents": "sink", "from": "6s", "until": "30s"}}
+        for name, fault in faults.items():
+            with self.subTest(name):
+                self.assertIsNone(self.timing(senders({"every": "10ms", "duration": "10s"}, faults=[fault]))["saturated"])
+
+    def test_an_overload_that_a_few_large_batches_serve_is_saturation(self):
+        """Every 2 s, the server ends 60 of the 200 requests that have arrived. After the last one, it ends all."""
+        self.write("server.py", BATCHES)
+        group = {"group": "server", "count": 1, "stack": ["batches"], "workload": {"rate": "100/s", "duration": "9s"}}
+        timing = self.timing({"python": ["server.py"], "agents": [group], "stop_at": "20s"}, "calls")
+        self.assertIs(True, timing["saturated"])
+        self.assertAlmostEqual(100 - 30, timing["backlog_growth_per_s"], delta=5)
 
     def test_an_overload_in_the_second_half_is_saturation(self):
         scenario = queue(0.5, 1000)

@@ -143,6 +143,15 @@ TEST_CASE("taking messages in runs changes nothing") {
   CHECK(compare(star + "agents: [ { group: counter, count: 40, stack: [test_counter], handling: 2us } ]\n") == 6);
 }
 
+TEST_CASE("votes of different sizes stay in batches if their bytes take time") {
+  const std::string yaml =
+      "platform: { star: { hosts: 40, latency: 200us, bandwidth: 1Gbps } }\n"
+      "agents: [ { group: counter, count: 40, stack: [test_counter], handling_per_mb: 70ms } ]\n";
+  CHECK(compare(yaml) == 6);
+  CHECK(compare(yaml + "faults: [ { link: jitter, mean: 300us } ]\n") == 6);
+  compare(yaml + "network: { transport: tcp }\n");
+}
+
 TEST_CASE("with signature costs only a protocol that declares its verifications gets batches") {
   const std::string costs = "platform: { star: { hosts: 40, latency: 200us } }\ncrypto: { verify: 50us }\n";
   CHECK(compare(costs + "agents: [ { group: a, count: 40, stack: [test_counter], handling: 30us } ]\n") == 0);

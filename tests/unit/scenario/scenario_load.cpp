@@ -130,6 +130,7 @@ agents:
     count: 4
     stack: [test_layer, pbft]
     handling: 2us
+    handling_per_mb: 0ns
     hosts: []
     test_layer:
       window: 3
@@ -155,6 +156,7 @@ agents:
     count: 2
     stack: [consensus_client]
     handling: 0ns
+    handling_per_mb: 0ns
     hosts: []
     workload:
       requests: 50
