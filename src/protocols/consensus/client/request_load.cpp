@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client/mempool.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "words/consensus/mempool.hpp"
