@@ -35,7 +35,7 @@ class ByteHandlingTest(CliTest):
 class KnownAnswers(ByteHandlingTest):
     def test_each_step_lasts_for_the_bytes_of_its_message(self) -> None:
         """All messages wait, so each is delivered when the step of the one before ends."""
-        workload = {"requests": 12, "every": "1us", "payload": {"distribution": "uniform", "least": "1kB", "most": "900kB"}}
+        workload = {"requests": 12, "every": "1us", "payload": "20kB", "sizes": {"distribution": "lognormal", "shape": 1}}
         for executor in ("exact", "windowed"):
             scenario = stream(workload, handling="2ms", handling_per_mb="7ms")
             self.result({**scenario, "executor": executor, "network": {"header": "500B"}}, "--trace")

@@ -71,22 +71,24 @@ class Server(conclave.Agent):
 BATCHES = """\
 import conclave
 
+BATCHES = [(3, 1), (1.5, 30), (1.5, 40), (1.5, 50), (7.5, 779)]  # the seconds that each takes, and its requests
+
 
 @conclave.protocol("batches", traits=conclave.Traits(serves="calls"))
 class Batches(conclave.Agent):
     def on_start(self):
         self.waiting = []
-        self.set_timer(1, 2)
+        self.set_timer(0, BATCHES[0][0])
 
     def on_request(self, number, payload_bytes):
         self.waiting.append(number)
         self.emit(conclave.WorkUnitStarted(kind="calls", number=number, request=number))
 
     def on_timer(self, batch):
-        for _ in range(60 if batch < 5 else len(self.waiting)):
+        for _ in range(BATCHES[batch][1]):
             self.emit(conclave.WorkUnitEnded(kind="calls", number=self.waiting.pop(0)))
         if self.waiting:
-            self.set_timer(batch + 1, 2)
+            self.set_timer(batch + 1, BATCHES[batch + 1][0])
 """
 
 
@@ -225,12 +227,12 @@ class Saturation(LedgerTest):
                 self.assertIsNone(self.timing(senders({"every": "10ms", "duration": "10s"}, faults=[fault]))["saturated"])
 
     def test_an_overload_that_a_few_large_batches_serve_is_saturation(self):
-        """Every 2 s, the server ends 60 of the 200 requests that have arrived. After the last one, it ends all."""
+        """From 3 s to 9 s, 121 of 600 requests end. All others end together, so the last ones wait least."""
         self.write("server.py", BATCHES)
         group = {"group": "server", "count": 1, "stack": ["batches"], "workload": {"rate": "100/s", "duration": "9s"}}
         timing = self.timing({"python": ["server.py"], "agents": [group], "stop_at": "20s"}, "calls")
         self.assertIs(True, timing["saturated"])
-        self.assertAlmostEqual(100 - 30, timing["backlog_growth_per_s"], delta=5)
+        self.assertAlmostEqual((600 - 121) / 6, timing["backlog_growth_per_s"], delta=1)
 
     def test_an_overload_in_the_second_half_is_saturation(self):
         scenario = queue(0.5, 1000)
