@@ -22,6 +22,7 @@ void EventStream::build_only(EventKinds kinds) {
     if (observer->interests().contains(EventKind::sent)) small_bytes_ = std::min(small_bytes_, observer->small_bytes());
   for (const auto& other : others_) other->wanted_ = kinds, other->small_bytes_ = small_bytes_;
   if (!followed_.empty()) route_steps(followed_.size());
+  if (vote_reader_) update_vote_sampling();
 }
 
 void EventStream::route_steps(std::size_t agents) {
@@ -33,13 +34,54 @@ void EventStream::route_steps(std::size_t agents) {
 }
 
 void EventStream::sample_votes(const VoteSample& sample, const Observer& reader) {
-  const auto needs_all = [&](const Observer* observer) {
-    return observer != &reader && observer->interests().contains(EventKind::delivered);
-  };
-  if (std::ranges::any_of(observers_, needs_all)) return;
-
+  if (sample.is_complete()) return;
   votes_ = sample;
-  for (const auto& other : others_) other->votes_ = sample;
+  vote_reader_ = &reader;
+  for (Observer* observer : observers_)
+    if (observer == &reader) vote_counter_ = dynamic_cast<OmittedVoteCounter*>(observer);
+  update_vote_sampling();
+}
+
+void EventStream::update_vote_sampling() {
+  ObserverList further;
+  bool has_further = false;
+  for (Observer* observer : observers_) {
+    if (observer == vote_reader_ || !observer->interests().contains(EventKind::delivered)) continue;
+    further.add(*observer);
+    has_further = true;
+  }
+
+  // Without routing, such an observer gets the deliveries of all agents.
+  is_sampling_ = !has_further || !followed_.empty();
+  needs_all_votes_.assign(has_further ? followed_.size() : 0, false);
+  for (std::uint32_t id = 0; id < needs_all_votes_.size(); id++)
+    needs_all_votes_[id] = further.follows_agent(AgentId{id});
+
+  for (const auto& other : others_) copy_vote_sampling_to(*other);
+}
+
+void EventStream::copy_vote_sampling_to(EventStream& other) const {
+  other.votes_ = votes_;
+  other.vote_counter_ = vote_counter_;
+  other.is_sampling_ = is_sampling_;
+  other.needs_all_votes_ = needs_all_votes_;
+}
+
+bool EventStream::omit_vote(const Injected& by_rules) {
+  if (by_rules.faults.empty()) return true;
+  if (!vote_counter_ || by_rules.copy > 0) return false;
+
+  for (const std::size_t fault : by_rules.faults) {
+    if (fault >= omitted_votes_.size()) omitted_votes_.resize(fault + 1);
+    omitted_votes_[fault]++;
+  }
+  return true;
+}
+
+void EventStream::report_omitted_votes() {
+  for (std::size_t fault = 0; fault < omitted_votes_.size(); fault++)
+    vote_counter_->add_omitted_votes(fault, omitted_votes_[fault]);
+  omitted_votes_.clear();
 }
 
 void EventStream::note(EventLog& log, Event&& event) {
@@ -101,7 +143,7 @@ EventStream* EventStream::another() {
   others_.back()->wanted_ = wanted_;
   others_.back()->followed_ = followed_;
   others_.back()->small_bytes_ = small_bytes_;
-  others_.back()->votes_ = votes_;
+  copy_vote_sampling_to(*others_.back());
   return others_.back().get();
 }
 
@@ -116,6 +158,10 @@ void EventStream::settle(Time time) {
   thread_ ? thread_->tell(waiting_, time) : teller_.tell(waiting_, time);
   // Each call looks at the postponed events again, so it must bring at least as many new ones.
   batch_ = std::max(thread_ ? kWaitingMax : kWaitingInCache, teller_.postponed());
+  if (time != kNever) return;
+
+  report_omitted_votes();
+  for (const auto& other : others_) other->report_omitted_votes();
 }
 
 Hash128 EventStream::fingerprint(const std::vector<const EventLog*>& logs) {

@@ -41,11 +41,12 @@ class EventStream {
   /// From now on, the deliveries and timers of the first `agents` agents are built only if an observer follows the
   /// agent. Requires all subscriptions.
   void route_steps(std::size_t agents);
-  /// From now on, the delivery of a counted vote is built only if it is in the sample, or a link rule has affected it.
-  /// It does nothing if another observer than `reader` wants deliveries. Requires all subscriptions.
+  /// From now on, the delivery of a counted vote is built only if it is in the sample, or if another observer than
+  /// `reader` wants it. So is one that a fault has affected, unless `reader` is an OmittedVoteCounter.
+  /// Requires all subscriptions.
   void sample_votes(const VoteSample& sample, const Observer& reader);
   /// Says whether the deliveries that follow are those of counted votes.
-  void set_counts_votes(bool counts) { samples_deliveries_ = counts && !votes_.is_complete(); }
+  void set_counts_votes(bool counts) { samples_deliveries_ = counts; }
 
   /// From now on observers are told on that thread, which must outlive the last call of settle().
   void tell_on(TellerThread& thread) { thread_ = &thread, batch_ = kWaitingMax; }
@@ -103,7 +104,7 @@ class EventStream {
   template <class Nth, class Type>
   [[gnu::noinline]] void keep_run(const EventLog& log, AgentId self, std::size_t count, const Nth& nth,
                                   const Type& type) {
-    if (votes_.is_complete()) return waiting_.add(self, log.events, count, nth, type);
+    if (!samples_votes_at(self)) return waiting_.add(self, log.events, count, nth, type);
 
     for (std::size_t i = 0; i < count; i++)
       if (const Delivery each = nth(i); votes_.contains(each.from, each.message))
@@ -183,7 +184,7 @@ class EventStream {
                                         std::uint64_t message, Duration latency, const Record& body,
                                         const Ask& injected) {
     const Injected by_rules = injected();
-    if (samples_deliveries_ && by_rules.faults.empty() && !votes_.contains(from, message)) return;
+    if (samples_deliveries_ && samples_votes_at(self) && !votes_.contains(from, message) && omit_vote(by_rules)) return;
     keep(log, {.time = time,
                .agent = self,
                .kind = EventKind::delivered,
@@ -200,6 +201,15 @@ class EventStream {
                  std::uint64_t bytes, const RecordPtr& body);
   void keep_timer(const EventLog& log, AgentId self, Time time, TimerKey key);
   void note(EventLog& log, Event&& event);
+  bool samples_votes_at(AgentId id) const {
+    return is_sampling_ && (index(id) >= needs_all_votes_.size() || !needs_all_votes_[index(id)]);
+  }
+  /// Finds the votes that the observers need now, because their interests can shrink.
+  void update_vote_sampling();
+  void copy_vote_sampling_to(EventStream& other) const;
+  /// Counts a vote outside the sample for its faults. Returns false if the reader needs its event.
+  bool omit_vote(const Injected& by_rules);
+  void report_omitted_votes();
   bool is_followed(AgentId id) const { return index(id) >= followed_.size() || followed_[index(id)]; }
   [[gnu::always_inline]] void keep(const EventLog& log, Event&& event) {
     event.number = log.events;
@@ -220,6 +230,11 @@ class EventStream {
   Encoding encoding_;              ///< of the record that was emitted last
   std::array<Said, 8> said_;       ///< the last ones, by kind: who hears one thing often says one thing, in one record
   VoteSample votes_;
+  const Observer* vote_reader_ = nullptr;
+  OmittedVoteCounter* vote_counter_ = nullptr;
+  bool is_sampling_ = false;
+  std::vector<bool> needs_all_votes_;         ///< By agent, whether another observer follows it.
+  std::vector<std::uint64_t> omitted_votes_;  ///< They are counted by the position of each fault that affected them.
   bool samples_deliveries_ = false;
   PackedEvents waiting_;
   std::size_t batch_ = kWaitingInCache;

@@ -3,6 +3,7 @@
 // copies or with none. The sample depends on nothing but the message, and it contains every sample of a larger share.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <limits>
 
@@ -11,6 +12,16 @@
 #include "core/ids.hpp"
 
 namespace conclave {
+
+/// A reader of a sample derives from it if it needs only the number of the further votes that a fault has affected.
+class OmittedVoteCounter {
+ public:
+  /// It is called after the run, possibly several times for one position in `faults`.
+  virtual void add_omitted_votes(std::size_t fault, std::uint64_t deliveries) = 0;
+
+ protected:
+  ~OmittedVoteCounter() = default;
+};
 
 class VoteSample {
  public:

@@ -52,6 +52,12 @@ fs::path folder_of_other_source(const fs::path& folder) {
   return folder.parent_path() / (folder.filename() == "0" ? "1" : "0");
 }
 
+/// A report takes the periods of such a fault from the messages that it has affected, so it needs all of them.
+bool has_selective_fault(const Scenario& scenario) {
+  const Value* faults = scenario.resolved.find("faults");
+  return faults && std::ranges::any_of(faults->items, [](const Value& fault) { return fault.find("when") != nullptr; });
+}
+
 /// Returns the fingerprint. Throws std::runtime_error.
 std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
                           const TraceSubstitute::Make& substitute, AfterDivergence gives_up) {
@@ -64,7 +70,7 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
       options.observers.push_back(events.get());
       options.path_readers.push_back(events.get());
       options.vote_sampler = events.get();
-      options.vote_share = events->vote_share();
+      options.vote_share = has_selective_fault(scenario) ? 1 : events->vote_share();
     }
     const fs::path other = gives_up == AfterDivergence::nothing ? fs::path() : folder_of_other_source(folder);
     const Recording recording{.folder = folder,

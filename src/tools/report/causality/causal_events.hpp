@@ -27,6 +27,7 @@ struct CausalEvents {
   std::vector<std::uint32_t> process_faults;         ///< See CausalTrace::process_faults().
   std::uint64_t vote_share = 1;                      ///< See CausalTrace::vote_share().
   std::vector<BroadcastRow> broadcasts;              ///< They are listed only if `vote_share` exceeds 1.
+  std::vector<std::uint64_t> omitted_votes;          ///< See CausalTrace::omitted_votes().
 
   void members(auto& each) {
     each(rows);
@@ -36,6 +37,7 @@ struct CausalEvents {
     each(process_faults);
     each(vote_share);
     each(broadcasts);
+    each(omitted_votes);
   }
 };
 

@@ -41,6 +41,10 @@ class CausalTrace {
   const CausalRows& rows() const { return events_.rows; }
   /// If it exceeds 1, the rows may lack the arrivals of counted votes outside the VoteSample with this share.
   std::uint64_t vote_share() const { return events_.vote_share; }
+  /// The number of those arrivals that the fault at this position of `faults` has affected.
+  std::uint64_t omitted_votes(std::size_t fault) const {
+    return fault < events_.omitted_votes.size() ? events_.omitted_votes[fault] : 0;
+  }
   /// The messages with several receivers, if vote_share() exceeds 1.
   const std::vector<BroadcastRow>& broadcasts() const { return events_.broadcasts; }
   /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside

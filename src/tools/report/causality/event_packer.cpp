@@ -10,6 +10,7 @@
 #include "core/text/json.hpp"
 #include "simulator/run/waits/run_paths.hpp"
 #include "simulator/trace/format/trace_writer.hpp"
+#include "simulator/trace/vote_sample.hpp"
 #include "tools/report/causality/raw_stream.hpp"
 
 namespace conclave {
@@ -38,7 +39,7 @@ CausalTraceRow row_of_event(const Event& event) {
   return row;
 }
 
-class EventPacker final : public TraceSubstitute {
+class EventPacker final : public TraceSubstitute, public OmittedVoteCounter {
  public:
   EventPacker(std::string header, const Roster& roster, std::uint64_t vote_share)
       : header_(std::move(header)), roster_(roster), vote_share_(vote_share), builder_(roster.size()) {}
@@ -57,6 +58,11 @@ class EventPacker final : public TraceSubstitute {
     rows_++;
   }
 
+  void add_omitted_votes(std::size_t fault, std::uint64_t deliveries) override {
+    if (fault >= omitted_votes_.size()) omitted_votes_.resize(fault + 1);
+    omitted_votes_[fault] += deliveries;
+  }
+
   void read_paths(RunPaths&) override {}
 
   void write(const std::filesystem::path& folder) override {
@@ -65,6 +71,7 @@ class EventPacker final : public TraceSubstitute {
     CausalEvents events = std::move(builder_).finish();
     events.vote_share = vote_share_;
     events.broadcasts = std::move(broadcasts_);
+    events.omitted_votes = std::move(omitted_votes_);
     RawWriter{out}(events);
     out.close();
   }
@@ -76,6 +83,7 @@ class EventPacker final : public TraceSubstitute {
   CausalEventsBuilder builder_;
   std::uint32_t rows_ = 0;
   std::vector<BroadcastRow> broadcasts_;
+  std::vector<std::uint64_t> omitted_votes_;
   RecordJson json_;
 };
 

@@ -145,6 +145,8 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const nlohmann
   const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults, found);
   count_limited_messages(trace, metrics, faults, found);
   for (std::size_t i = 0; i < faults.size(); i++) {
+    found[i].effects.delivered += trace.omitted_votes(i);
+
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force =
         !effects[i].empty() || faults[i].type != ListedFault::Type::behaviour || !trace.names_sources();
