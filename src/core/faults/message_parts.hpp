@@ -9,9 +9,8 @@
 // tolerate corruption, but they discard a message whose client or author does not exist.
 //
 // The messages that relay others are Tendermint's gossip and decisions, the fetched blocks of HotStuff, Simplex and
-// Mysticeti, Simplex's relayed certificates, PBFT's fetched view changes, and the bundles of `atomic_broadcast`. PBFT's
-// `decisions` count as a commit for each of their slots, in their sender's view. The certificates inside a proposal or
-// a view change belong to that step.
+// Mysticeti, Simplex's relayed certificates, and PBFT's fetched view changes. PBFT's `decisions` count as a commit for
+// each of their slots, in their sender's view. The certificates inside a proposal or a view change belong to that step.
 #pragma once
 
 #include <algorithm>
