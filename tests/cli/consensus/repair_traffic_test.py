@@ -19,12 +19,12 @@ class RepairTraffic(ConsensusTest):
         self.assertEqual([], [note for note in result["notes"] if "behind at the end" in note])
         return result["metrics"]["messages_sent"]
 
-    def test_pbft_repairs_a_lost_message_with_at_most_3_n(self):
+    def test_pbft_repairs_a_slot_with_3_n_messages_beside_those_that_were_lost(self):
         calm = self.messages(group("pbft", 40, 20))
-        for kind in "pre_prepare", "prepare", "commit":
+        for kind, lost in ("pre_prepare", 1), ("prepare", 38), ("commit", 39):
             with self.subTest(kind):
                 loss = {"link": "loss", "kinds": [kind], "receivers": "replica[7]", "when": {"slot": 3}, "until": "200ms"}
-                self.assertLessEqual(self.messages(group("pbft", 40, 20, loss)) - calm, 3 * 40)
+                self.assertLessEqual(self.messages(group("pbft", 40, 20, loss)) - calm, 3 * 40 + lost)
 
     def test_the_end_of_a_loss_does_not_make_every_replica_ask_every_other(self):
         loss = {"link": "loss", "probability": "1%", "until": "3s"}

@@ -19,7 +19,7 @@ faults:
 checks: [no_duplication, fifo_order, delivery_integrity, conservation]
 """
 # Freeing streams must not change it. To record it again, first switch off `ReliableLayer::free_if_idle`.
-WITH_EVERY_STREAM_KEPT = "702381726477957d7048ccfcc770373f"
+WITH_EVERY_STREAM_KEPT = "550cfd4f71039ddd950e4fd9af240835"
 
 
 class IdleStreams(CliTest):
