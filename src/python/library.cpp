@@ -406,8 +406,8 @@ void Library::begin_execution(std::uint64_t seed) {
   activate();
   seed_ = seed;
   while_importing(seed, [&] {
-    const bool reseeded = described_["seed_installed_generators"](seed).as<bool>();
-    if (std::exchange(used_, true) || reseeded || (files_opened_by_ && *files_opened_by_ != ::getpid())) {
+    const bool is_outdated = described_["begin_execution"](seed).as<bool>();
+    if (std::exchange(used_, true) || is_outdated || (files_opened_by_ && *files_opened_by_ != ::getpid())) {
       described_["execute"]();
       bind();
     }

@@ -67,7 +67,7 @@ class Library {
 
   void activate();
   /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state,
-  /// if they draw random numbers, which must follow the seed, or if they share open files with a parent process.
+  /// if they draw random numbers, which must follow the seed, or if they change files or share them with a parent.
   void begin_execution(std::uint64_t seed);
   /// The seed of the current execution, or 0 before the first.
   std::uint64_t seed() const { return seed_; }

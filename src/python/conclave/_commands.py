@@ -72,7 +72,7 @@ def _final_states(wanted: bool) -> Iterator[tuple[dict[str, str], dict[str, Any]
     with tempfile.TemporaryDirectory(prefix="conclave-") as folder:
         file = pathlib.Path(folder, "states")
         yield {STATE_FILE_VARIABLE: str(file)}, states
-        states.update(pickle.loads(file.read_bytes()) if file.exists() else {})
+        states.update(pickle.loads(file.read_bytes()) if file.exists() and file.stat().st_size else {})
 
 
 def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None = None, where: str | None = None,

@@ -9,6 +9,7 @@ import os
 import sys
 from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
+from ._applications import _component_files
 from ._components import _reached, _remote, _state_values
 from ._components._component import spend_watchers
 from ._components._reached import reached_code
@@ -62,11 +63,15 @@ def start() -> None:
 def _run_import(name: str, work: Callable[[], Any]) -> Any:
     """Guards the real files while an installed module is imported, unless an application or an outer import already does."""
     package = name.partition(".")[0]
-    if _open_files.file_guard or package == "greenlet" or not _imports.is_third_party(package):
+    is_guarded = _open_files.file_guard and not _component_files.is_in_charge()
+    if is_guarded or package == "greenlet" or not _imports.is_third_party(package):
         return work()
 
     from ._applications._import_sandbox import import_for_components  # Most scenarios never need it.
-    return import_for_components(name, work, may_change_files=_outside.allowed)
+    try:
+        return import_for_components(name, work, may_change_files=_outside.allowed)
+    finally:
+        _component_files.confine_if_needed()
 
 
 def observe_libraries() -> None:
@@ -89,7 +94,7 @@ def begin_execution() -> None:
         gc.freeze()  # later collections skip all that has been imported
         _frozen_imports = _imports.finder.installed_imports
 
-    unobserved_exceptions()
+    _take_lost_exceptions()
     _warnings.begin_execution()
     _reached.begin_execution(active_counters())
     _state_values.begin_execution()
@@ -109,8 +114,9 @@ def end_run(down: tuple[int, ...]) -> None:
 def end_execution() -> None:
     _cleanup.end_execution()
     _open_files.save()
-    _carried_files.end_execution()
-    _debugging.save_coverage()
+    with _component_files.lifted():
+        _carried_files.end_execution()
+        _debugging.save_coverage()
 
 
 def leave_process() -> None:
@@ -145,6 +151,7 @@ def run_warnings() -> list[list[str]]:
     _shared_variables.report()
     _reached.report()
     _carried_files.report()
+    _component_files.report()
     return _warnings.run_warnings()
 
 
@@ -155,7 +162,11 @@ def run_notes() -> list[list[str]]:
 def unobserved_exceptions() -> list[Any]:
     if protocol := sys.modules.get(f"{__package__}._applications._protocol"):
         protocol.report_compiled_code()
+    _component_files.report_compiled_code()
+    return _take_lost_exceptions()
 
+
+def _take_lost_exceptions() -> list[Any]:
     futures = sys.modules.get(f"{__package__}._loop._futures")
     found = [*(futures.take_unobserved() if futures else []), *_warnings.lost_exceptions]
     _warnings.lost_exceptions.clear()

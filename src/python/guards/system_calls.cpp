@@ -22,7 +22,8 @@ std::vector<Object> guard_findings() {
 }
 
 const bool registered =
-    add_native<1>("begin_call_guard", [](Arguments given) { return begin_call_guard(as<Bytes>(given[0]).content); }) &&
+    add_native<0>("begin_call_guard", [](Arguments) { return begin_call_guard(); }) &&
+    add_native<1>("set_guarded_folder", [](Arguments given) { set_guarded_folder(as<Bytes>(given[0]).content); }) &&
     add_native<1>("set_guarded_step", [](Arguments given) { return set_guarded_step(as<bool>(given[0])); }) &&
     add_native<1>("set_in_component", [](Arguments given) { return set_in_component(as<bool>(given[0])); }) &&
     add_native<1>("set_guards_components", [](Arguments given) { set_guards_components(as<bool>(given[0])); }) &&

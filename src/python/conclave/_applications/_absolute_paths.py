@@ -14,7 +14,8 @@ import types
 from typing import Any, Callable, NamedTuple
 
 from .._interpreter import _open_files
-from .._interpreter._path_changes import WRITING_FLAGS
+from .._interpreter._path_changes import PATH_EVENTS, WRITING_FLAGS
+from . import _mirror_calls
 
 
 class _Path(NamedTuple):
@@ -39,8 +40,12 @@ _PATHS = {
 _KEEPING_MODULES = ("tempfile", "pathlib", "glob", "shutil", "tarfile", "bz2", "tokenize")
 
 
+@functools.cache
 def install() -> None:
     """The functions are replaced for good, because a shared package can keep them from its import."""
+    _open_files.guarded_events = PATH_EVENTS
+    _mirror_calls.install()
+
     redirections: dict[str, Callable[..., Any]] = {name: functools.partial(_call, paths) for name, paths in _PATHS.items()}
     redirections |= {"open": _open_descriptor, "mkdir": _make_folder}
 

@@ -12,8 +12,6 @@ from ._mirror import Mirror
 from ._sources import Sources
 from ._unsynced import UnsyncedWrites
 
-_SQLITE_LOGS = ("-wal", "-shm", "-journal")
-
 
 class AgentFolder:
     def __init__(self, path: str, sources: Sources, is_guarded: bool) -> None:
@@ -54,15 +52,6 @@ class AgentFolder:
         project = os.path.commonpath([self.source, *mirrored])
         names |= {path: "project" + path.removeprefix(project) for path in mirrored}
         return {name: path for path, name in names.items()}
-
-    def holds_data(self, path: str) -> bool:
-        """Whether a written file stems from one of the user's files, by its present path or by its first one.
-
-        The logs of a database belong to it.
-        """
-        copies = [each for each in (path, self.mirror.first_path_of(path)) if each.startswith(self.mirror.top + os.sep)]
-        originals = {each.removeprefix(self.mirror.top).removesuffix(end) for each in copies for end in ("", *_SQLITE_LOGS)}
-        return any(map(os.path.isfile, originals))
 
     def _written_below(self, folder: str) -> Iterator[str]:
         with contextlib.suppress(OSError):  # the program has removed it

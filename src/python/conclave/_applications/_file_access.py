@@ -10,33 +10,30 @@ Compiled code raises no audit events, so it has a guard of its own (_compiled_co
 import errno
 import functools
 import os
-from typing import Any, Callable
+from typing import TYPE_CHECKING, Any, Callable
 
 from .._interpreter import _confinement, _open_files
 from .._interpreter._imports import finder
-from .._interpreter._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
+from .._interpreter._open_files import is_private
+from .._interpreter._path_changes import CHANGES, LISTINGS, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
 from .._interpreter._reads import Question
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
 from ._database_snapshots import LOG_SUFFIXES
-from ._file_changes import FileChanges
 from ._mirror import Mirror
 from ._stubs import real_entry_of
-from ._syncs import Syncs
+
+if TYPE_CHECKING:  # They import asyncio, which other components may not need.
+    from ._file_changes import FileChanges
+    from ._syncs import Syncs
 
 REPORTS_MAX = 10  # in one execution
 _SQLITE_WAL_HEADER = (18, b"\x02")  # the offset and the value of the byte that marks the journal mode WAL
 _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
                "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
-_LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
-EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *CHANGES})
 
 reported: set[str] = set()  # the actions that the current execution has reported
 changed_outside: set[str] = set()  # the real paths that applications have changed in this execution
-
-
-def is_private(path: str) -> bool:
-    return path.startswith(_open_files.private_folder)
 
 
 def is_known_change(path: str) -> bool:
@@ -71,9 +68,10 @@ def _has_write_ahead_log(database: str) -> bool:
 class FileAccess:
     """Prepares, counts and reports the file operations of one process."""
 
-    def __init__(self, mirror: Mirror, protects: bool, changes: FileChanges | None, syncs: Syncs) -> None:
+    def __init__(self, mirror: Mirror, protects: bool, changes: "FileChanges | None", syncs: "Syncs | None") -> None:
         """`protects` is False for `outside_changes: report`. Its changes are refused all the same while a folder is viewed."""
         self.mirror, self.protects, self.changes, self.syncs = mirror, protects, changes, syncs
+        self._unsynced = syncs.unsynced if syncs else None
         self.refuses = protects or _confinement.is_confined()
         self.before_foreign_code: Callable[[], object] = lambda: None  # called when `ctypes` opens a library
         # It takes the path and the action of a change outside the mirror, and raises PermissionError to refuse it.
@@ -93,7 +91,7 @@ class FileAccess:
             return self.mirror.top + real if changes or self.mirror.hides(real) else ""
 
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        """Takes one of EVENTS. Raises OSError."""
+        """Takes one of PATH_EVENTS. Raises OSError."""
         if event == "ctypes.dlopen":
             self.before_foreign_code()
 
@@ -105,10 +103,10 @@ class FileAccess:
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
                 if event in ("os.rename", "os.link") and os.path.lexists(paths[0]):
                     self.mirror.note_new_path(paths[0], paths[-1])
-                if (self.changes or self.syncs.unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
+                if (self.changes or self._unsynced) and all(map(_can_succeed, CHANGES[event], paths)):
                     self._count(_OPERATIONS.get(event), paths[-1])
                     self._note_unsynced(event, paths, arguments)
-            elif event in _LISTINGS:
+            elif event in LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
                     self.mirror.fill(self.mirror.resolve(path, question=Question.TYPE))
             elif event == "sqlite3.connect":
@@ -128,23 +126,23 @@ class FileAccess:
             resolved = self._prepare_change(path, WRITE)
             if self.changes and (operation := _operation_of_open(resolved, flags)):
                 self._count(operation, resolved)
-            if self.syncs.unsynced and flags & os.O_TRUNC and not flags & os.O_EXCL:
-                self.syncs.unsynced.before_truncation(resolved, 0)
-            if self.syncs.unsynced and flags & os.O_DSYNC:
-                self.syncs.unsynced.note_synced_writes(path)
+            if self._unsynced and flags & os.O_TRUNC and not flags & os.O_EXCL:
+                self._unsynced.before_truncation(resolved, 0)
+            if self._unsynced and flags & os.O_DSYNC:
+                self._unsynced.note_synced_writes(path)
 
     def _is_folder(self, path: str) -> bool:
         return os.path.isdir(self.mirror.resolve(path) if is_private(path) else path)
 
     def _note_unsynced(self, event: str, paths: list[str], arguments: tuple[Any, ...]) -> None:
-        if not self.syncs.unsynced:
+        if not self._unsynced:
             return
         if event == "os.truncate":
-            self.syncs.unsynced.before_truncation(paths[0], arguments[1])
+            self._unsynced.before_truncation(paths[0], arguments[1])
         elif event == "os.remove" or (event == "os.rename" and paths[0] != paths[1]):
-            self.syncs.unsynced.before_removal(paths[-1])
+            self._unsynced.before_removal(paths[-1])
             if event == "os.rename":
-                self.syncs.unsynced.before_renaming(paths[0])
+                self._unsynced.before_renaming(paths[0])
 
     def _count(self, operation: str | None, path: str) -> None:
         """A change of attributes has no operation. It is not counted, but a stop prevents it."""
@@ -162,8 +160,8 @@ class FileAccess:
             return
 
         resolved = self.mirror.resolve(path)
-        if self.syncs.unsynced and writes:
-            self.syncs.unsynced.open_database(resolved)
+        if self._unsynced and writes:
+            self._unsynced.open_database(resolved)
         if (real := real_entry_of(resolved)) and _has_write_ahead_log(real):  # even a reader creates files beside it
             self.mirror.copy_file(resolved)
         if not real_entry_of(resolved):

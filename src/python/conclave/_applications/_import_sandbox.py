@@ -6,7 +6,6 @@ whose import changes a file or starts a thread is executed again by each process
 Any other component sees the real working directory and environment, and so do its packages. Their imports have the same guards.
 """
 
-import _thread
 import builtins
 import contextlib
 import dataclasses
@@ -18,20 +17,19 @@ import sys
 import tempfile
 from typing import Any, Callable, Iterable, Iterator, NoReturn
 
-from .._interpreter import _guards, _open_files
+from .._interpreter import _open_files
 from .._interpreter._imports import WaitingThread, finder, refuse_threads
 from .._interpreter._warnings import SetupError, concealed, import_remarks
 from .._native import native
-from . import _absolute_paths, _compiled_code, _dependents, _environment, _file_access, _mirror_calls, _output
+from . import _absolute_paths, _compiled_code, _dependents, _environment, _file_access, _output
 from ._agent_folder import AgentFolder
-from ._compiled_code import Finding, Guard, guard
+from ._compiled_code import Finding, Guard, guard, on_confined_thread, without_import_lock
+from ._component_files import ALLOWING_OPTION
 from ._mirror import Mirror
 from ._package_copies import can_be_copied
 from ._root_folder import RootFolder
 from ._sources import Sources
 from ._syncs import Syncs
-
-_ALLOWING_OPTION = "python_outside_access: true"
 
 
 @dataclasses.dataclass
@@ -39,13 +37,6 @@ class ImportProblems:
     """A package is imported only once, so each run must report these itself."""
     findings: list[Finding] = dataclasses.field(default_factory=list)
     errors: list[Exception] = dataclasses.field(default_factory=list)
-
-
-@functools.cache
-def install_file_guard() -> None:
-    _open_files.guarded_events = _file_access.EVENTS
-    _mirror_calls.install()
-    _absolute_paths.install()
 
 
 def import_guarded(names: list[str], sources: Sources, environment: Iterable[str], refuses: bool) -> dict[str, ImportProblems]:
@@ -60,7 +51,7 @@ def import_guarded(names: list[str], sources: Sources, environment: Iterable[str
         variables = folder.variables | {"XDG_CACHE_HOME": os.path.join(folder.variables["HOME"], ".cache")}
         with _environment.for_imports([*(f"{name}={value}" for name, value in variables.items()), *environment]):
             if refuses and guard() == Guard.LANDLOCK:
-                _on_confined_thread(import_all)
+                on_confined_thread(import_all)
             else:
                 import_all()
     return problems
@@ -72,13 +63,13 @@ def import_for_components(name: str, work: Callable[[], Any], may_change_files: 
         if may_change_files:
             return work()
 
-        install_file_guard()
+        _absolute_paths.install()
         guard()
         with _temporary_root(is_copied=lambda package: False) as root, _guarding_components(name.partition(".")[0], root):
             if guard() != Guard.LANDLOCK:
                 return work()
-            with _without_import_lock(name):
-                return _on_confined_thread(work)
+            with without_import_lock(name):
+                return on_confined_thread(work)
 
 
 @contextlib.contextmanager
@@ -95,17 +86,16 @@ def _replaced(owner: object, **values: object) -> Iterator[None]:
 def _temporary_root(is_copied: Callable[[str], bool]) -> Iterator[str]:
     """Makes the only folder that the imports may change. `is_copied` tells whether each user of a package executes it again."""
     root, effects_before = RootFolder(), finder.effects.copy()
-    native.begin_call_guard(os.fsencode(root.path))
+    native.set_guarded_folder(os.fsencode(root.path))
     try:
         with _replaced(_open_files, private_folder=root.path + os.sep):
             yield root.path
     finally:
-        native.begin_call_guard(os.fsencode(_open_files.private_folder.rstrip(os.sep) or os.devnull))
+        native.set_guarded_folder(os.fsencode(_open_files.private_folder.rstrip(os.sep) or os.devnull))
 
         # A package that stays shared can remember the files that it has made.
         if all(map(is_copied, finder.effects - effects_before)):
-            with _open_files.copying():
-                root.remove()
+            root.remove()
         else:
             native.remove_at_exit(root.path)
 
@@ -151,18 +141,18 @@ def _guarding_components(package: str, root: str) -> Iterator[None]:
 
     def refuse(path: str, action: str) -> NoReturn:
         refused.append(path)
-        raise PermissionError(errno.EACCES, f"an import cannot change a real file without `{_ALLOWING_OPTION}`", path)
+        raise PermissionError(errno.EACCES, f"an import cannot change a real file without `{ALLOWING_OPTION}`", path)
 
-    access = _file_access.FileAccess(mirror, True, None, Syncs(None, None, None))
+    access = _file_access.FileAccess(mirror, True, None, None)
     access.report = refuse
-    admit = functools.partial(_compiled_code.admit_package, allowing_option=_ALLOWING_OPTION)
+    admit = functools.partial(_compiled_code.admit_package, allowing_option=ALLOWING_OPTION)
     try:
         with _replaced(_open_files, file_guard=access), _replaced(tempfile, tempdir=temporary):
             with _replaced(finder, admit_compiled=admit), _supervised(True, findings):
                 yield
     finally:
         with contextlib.suppress(FileNotFoundError):
-            if _file_access.is_private(os.getcwd()):
+            if _open_files.is_private(os.getcwd()):
                 os.chdir(outer_folder)
 
         copies = [path.removeprefix(mirror.top) for path in mirror.changed if path.startswith(mirror.top + os.sep)]
@@ -174,7 +164,7 @@ def _note_prevented_changes(package: str, paths: set[str]) -> None:
         first = os.fsencode(min(paths)).decode(errors="backslashreplace")
         more = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
         text = f"refused: the import of `{package}` would have changed `{first}`{more}"
-        import_remarks[concealed(f"{text}: set `{_ALLOWING_OPTION}` if the real files must change")] = "refused_operation"
+        import_remarks[concealed(f"{text}: set `{ALLOWING_OPTION}` if the real files must change")] = "refused_operation"
 
 
 def _import(name: str, problems: ImportProblems, refuses: bool) -> None:
@@ -199,39 +189,3 @@ def _import(name: str, problems: ImportProblems, refuses: bool) -> None:
     with _supervised(refuses, problems.findings), _replaced(sys, stdout=_output.stream, stderr=_output.stream):
         with _replaced(finder, admit_compiled=admit, start_threads=drop_threads), contextlib.suppress(Exception, SystemExit):
             importlib.import_module(name)
-
-
-@contextlib.contextmanager
-def _without_import_lock(name: str) -> Iterator[None]:
-    """A package imports itself again through its modules, so another thread would wait for this lock forever."""
-    lock = getattr(importlib, "_bootstrap")._get_module_lock(name)
-    with contextlib.ExitStack() as stack:
-        with contextlib.suppress(RuntimeError):  # A direct call of a loader takes no lock.
-            lock.release()
-            stack.callback(lock.acquire)
-        yield
-
-
-def _on_confined_thread(work: Callable[[], Any]) -> Any:
-    """Landlock restricts a thread for good, and the main thread must still write the results of the command."""
-    importlib.import_module("threading")  # It takes the thread of its first import for the main one.
-    done: Any = _thread.allocate_lock()
-    results: list[Any] = []
-    errors: list[BaseException] = []
-
-    def run() -> None:
-        try:
-            if not _compiled_code.confine_thread():
-                raise SetupError("Landlock has failed to restrict the import of an installed package")
-            results.append(work())
-        except BaseException as error:
-            errors.append(error)
-        finally:
-            done.release()
-
-    done.acquire()
-    _guards.start_real_thread(run, ())
-    done.acquire()
-    if errors:
-        raise errors.pop()
-    return results.pop()

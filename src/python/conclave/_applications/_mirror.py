@@ -29,6 +29,7 @@ from ._stubs import make_stub, real_entry_in, real_entry_of, target_of
 from ._whole_files import keeping_times
 
 LINKS_MAX = 40  # in one path, as on Linux
+_SQLITE_LOGS = ("-wal", "-shm", "-journal")
 
 
 class Mirror:
@@ -196,6 +197,15 @@ class Mirror:
         while above and above not in self._first_paths:
             above = above.rpartition(os.sep)[0]
         return self._first_paths[above] + path.removeprefix(above) if above else path
+
+    def holds_data(self, path: str) -> bool:
+        """Whether a written file stems from one of the user's files, by its present path or by its first one.
+
+        The logs of a database belong to it.
+        """
+        copies = [each for each in (path, self.first_path_of(path)) if each.startswith(self.top + os.sep)]
+        originals = {each.removeprefix(self.top).removesuffix(end) for each in copies for end in ("", *_SQLITE_LOGS)}
+        return any(map(os.path.isfile, originals))
 
     def prepare_read(self, path: str) -> None:
         """Lists the real file for the result folder. A small one is copied, so that its locks are the agent's own."""

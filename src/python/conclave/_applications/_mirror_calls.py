@@ -1,19 +1,18 @@
 """Hides the mirror from programs and tools. These functions have no sufficient audit event, or would show a stub as a link."""
 
 import functools
-import inspect
 import os
-import pathlib
 import posix
+import sys
 from typing import Any, Callable
 
 from .._interpreter import _open_files, _reads
 from .._interpreter._imports import after_import
+from .._interpreter._open_files import is_private
 from .._interpreter._path_changes import absolute
 from .._interpreter._read_hooks import question_of_caller
 from .._interpreter._reads import Question
 from .._stdlib._determinism import START_OF_RUN
-from ._file_access import is_private
 from ._stubs import real_entry_of
 
 _TIMES = ("st_atime", "st_mtime")  # _stdlib/_file_times.py needs the real st_ctime, and then replaces it
@@ -28,7 +27,7 @@ def install() -> None:
     _wrap(os, "scandir", _scandir)
     _wrap(os, "mkfifo", _create)
     _wrap(os, "mknod", _create)
-    _wrap(inspect, "getfile", _own_file)
+    after_import("inspect", lambda module: _wrap(module, "getfile", _own_file))
     after_import("coverage.inorout", _measure_real_files)
     after_import("werkzeug.utils", _hash_real_paths)
 
@@ -48,7 +47,7 @@ def _wrap(module: Any, name: str, wrapper: Callable[..., Any], *arguments: objec
     for supporting in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks, os.supports_effective_ids):
         if original in supporting:
             supporting.add(unbound)
-    accessor = getattr(pathlib, "_NormalAccessor", None)  # Python 3.10
+    accessor = getattr(sys.modules.get("pathlib"), "_NormalAccessor", None)  # Python 3.10
     if getattr(accessor, name, None) is original:
         setattr(accessor, name, unbound)
 

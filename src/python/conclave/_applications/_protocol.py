@@ -21,24 +21,24 @@ from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
-from . import _compiled_code, _environment, _file_access, _logged_errors, _syncs, _test_runners
+from . import _absolute_paths, _compiled_code, _environment, _file_access, _logged_errors, _syncs, _test_runners
 from ._agent_folder import AgentFolder
 from ._compiled_code import Guard, guard
 from ._compiled_reads import note_reads_through
 from ._final_state import FinalProcess
-from ._import_sandbox import ImportProblems, install_file_guard
+from ._import_sandbox import ImportProblems
 from ._package_copies import PackageCopies, can_be_copied
 from ._placeholders import expand
 from ._preloading import preload
 from ._process import Process
-from ._root_folder import RootFolder
+from ._root_folder import execution_root
 from ._sources import Loader, Sources
 
 _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
 _import_problems: dict[tuple[object, ...], list[ImportProblems]] = {}  # by these options and `outside_changes`
 
 _shared_variables.can_be_copied = can_be_copied
-install_file_guard()
+_absolute_paths.install()
 _syncs.install()
 _logged_errors.install()
 after_import("unittest", _test_runners.patch_unittest)
@@ -53,9 +53,7 @@ class _Execution:
     current: "_Execution | None" = None
 
     def __init__(self) -> None:
-        self.root = RootFolder()
-        _open_files.private_folder = self.root.path + os.sep
-        native.begin_call_guard(os.fsencode(self.root.path))
+        self.root = execution_root.acquire(__name__)
         self.folders: dict[int, list[AgentFolder]] = collections.defaultdict(list)  # by agent; the last one is in use
         self.latest: dict[int, Process] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
@@ -70,7 +68,7 @@ class _Execution:
 
     def folder_of(self, agent: int, is_kept: bool, sources: Sources) -> AgentFolder:
         if not (is_kept and self.folders[agent]):
-            path = os.path.join(self.root.path, str(len(self.processes)))
+            path = os.path.join(self.root, str(len(self.processes)))
             self.folders[agent].append(AgentFolder(path, sources, guard() != Guard.NONE))
         return self.folders[agent][-1]
 
@@ -84,9 +82,9 @@ class _Execution:
             for folders in self.folders.values():
                 for folder in folders:
                     folder.release()
-            self.root.remove()
+        execution_root.release(__name__)
 
-        for path in [each for each in sys.path_importer_cache if _file_access.is_private(str(each))]:
+        for path in [each for each in sys.path_importer_cache if _open_files.is_private(str(each))]:
             del sys.path_importer_cache[path]
         _descriptors.replacing.clear()
         _file_access.reported.clear()
@@ -260,7 +258,7 @@ class WrittenFile(NamedTuple):
     agent: int
     name: str
     path: bytes
-    holds_data: bool  # see AgentFolder.holds_data()
+    holds_data: bool  # see Mirror.holds_data()
 
 
 def _printable(path: str) -> str:
@@ -278,7 +276,7 @@ def note_compiled_reads() -> None:
 @_open_files.copying()
 def written_files() -> list[WrittenFile]:
     folders = _Execution.current.folders if _Execution.current else {}
-    return [WrittenFile(agent, _printable(name), os.fsencode(path), folder.holds_data(path))
+    return [WrittenFile(agent, _printable(name), os.fsencode(path), folder.mirror.holds_data(path))
             for agent in sorted(folders) for folder in folders[agent][-1:] for name, path in sorted(folder.written_files().items())]
 
 

@@ -1,4 +1,4 @@
-"""A temporary folder that holds the folders of one execution's applications, or the spare copies of one command.
+"""A temporary folder that holds the folders of one execution's Python code, or the spare copies of one command.
 
 A process that is killed, as the workers of a search can be, cannot remove it. So each one is locked while it is in use, and the
 next execution removes those whose lock is free.
@@ -9,15 +9,27 @@ import fcntl
 import os
 import shutil
 import tempfile
+from typing import Iterator
 
 from .._interpreter import _machine, _open_files
+from .._native import native
 
 _PREFIX = "conclave-application-"
 _LOCK = "lock"
 
 
+@contextlib.contextmanager
+def _unguarded() -> Iterator[None]:
+    was_in_component = native.set_in_component(False)
+    try:
+        with _open_files.copying():
+            yield
+    finally:
+        native.set_in_component(was_in_component)
+
+
 class RootFolder:
-    @_open_files.copying()
+    @_unguarded()
     @_machine.own_work("make a temporary folder")
     def __init__(self) -> None:
         parent = os.path.realpath(os.environ.get("TMPDIR") or "/tmp")
@@ -30,9 +42,35 @@ class RootFolder:
             fcntl.flock(self._lock, fcntl.LOCK_EX)
             os.rename(unpublished, os.path.join(self.path, _LOCK))
 
+    @_unguarded()
     def remove(self) -> None:
         shutil.rmtree(self.path, ignore_errors=True)
         os.close(self._lock)
+
+
+class _ExecutionRoot:
+    """The root folder that applications and other components share. It exists while one of them uses it."""
+
+    def __init__(self) -> None:
+        self._root: RootFolder | None = None
+        self._users: set[str] = set()
+
+    def acquire(self, user: str) -> str:
+        if not self._root:
+            self._root = RootFolder()
+            _open_files.private_folder = self._root.path + os.sep
+            native.set_guarded_folder(os.fsencode(self._root.path))
+        self._users.add(user)
+        return self._root.path
+
+    def release(self, user: str) -> None:
+        self._users.discard(user)
+        if self._root and not self._users:
+            self._root.remove()
+            self._root = None
+
+
+execution_root = _ExecutionRoot()
 
 
 def _remove_abandoned(parent: str) -> None:

@@ -16,7 +16,9 @@ TEXT_LENGTH_MAX = 80
 DEPTH_MAX = 50
 _ATOMS = (bool, int, float, complex, str, bytes, type(None))
 
-_state_file = os.environ.pop(STATE_FILE_VARIABLE, "")
+# The file is opened at once, because no real file can be opened for writing during a run.
+_state_path = os.environ.pop(STATE_FILE_VARIABLE, "")
+_state_file = open(_state_path, "wb", buffering=0) if _state_path else None
 _instances: dict[str, Any] = {}  # the latest instance of each agent, if a test has asked for the final states
 
 
@@ -97,9 +99,9 @@ def note_instance(agent: int, instance: object) -> None:
 
 
 def save_final_states() -> None:
-    if _instances:
+    if _state_file and _instances:
         import pickle
         states = {name: _namespace(vars(instance) | {"peers": tuple(instance.peers)}, ()) for name, instance in _instances.items()}
-        with open(_state_file, "wb") as file:
-            pickle.dump(states, file)
+        _state_file.seek(0)
+        _state_file.write(pickle.dumps(states))
         _instances.clear()

@@ -113,6 +113,8 @@ class Cleanup:
             self._diversion.end()
         elif _has_execution_ended:
             _carried_files.end_execution()
+        if _has_execution_ended and not current:
+            end_execution()
 
 
 def begin(agent: int) -> Cleanup:

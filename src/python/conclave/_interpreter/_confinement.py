@@ -9,7 +9,7 @@ import sys
 from typing import Any
 
 from . import _open_files
-from ._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
+from ._path_changes import Change, holds_no_data
 from ._warnings import import_remarks
 
 _folder = ""  # ends with a separator; empty unless this process is confined
@@ -44,15 +44,8 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if _open_files.file_guard or _open_files.is_copying:  # The FileAccess refuses the changes itself.
         return
 
-    if event in CHANGES:
-        for change in CHANGES[event]:
-            _check(absolute(arguments[change.path], change.folder and arguments[change.folder]), change)
-    elif event == "open" and not isinstance(arguments[0], int) and arguments[2] & WRITING_FLAGS:
-        _check(absolute(arguments[0]), WRITE)
-    elif event == "sqlite3.connect":
-        name, writes = _open_files.database_file(arguments[0])
-        if writes:
-            _check(absolute(name), WRITE)
+    for path, change in _open_files.changes_of(event, arguments):
+        _check(path, change)
 
 
 def _check(path: str, change: Change) -> None:

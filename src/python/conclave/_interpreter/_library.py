@@ -8,6 +8,7 @@ import types
 from importlib.machinery import ModuleSpec
 from typing import Any
 
+from .._applications import _component_files
 from .._components import _counters
 from .._components._component import Entry, coroutine_methods, entry_of, reject_generators
 from .._declarations import _registry
@@ -37,7 +38,7 @@ class _UserModule:
         return None
 
     def exec_module(self, module: types.ModuleType) -> None:
-        exec(self.code, vars(module))
+        _component_files.run_module(module.__name__, self.code, lambda: exec(self.code, vars(module)))
 
 
 class Library:
@@ -66,6 +67,7 @@ class Library:
                     sys.path.remove(folder)
 
         _active, _outside.allowed = self, self._outside_access
+        _component_files.protect(bool(self._folders) and not self._outside_access)
         sys.path[:0] = self._folders
         sys.modules.update(self._modules)
         importlib.invalidate_caches()
@@ -82,11 +84,14 @@ class Library:
         _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
         _counters.declared.clear()
 
-        with _seeding.ImportScope():
-            for file in self._files:
-                if file not in self._names:
-                    self._names[file] = _own_module_name(file) or self._module_name(file)
-                importlib.import_module(self._names[file])
+        try:
+            with _seeding.ImportScope():
+                for file in self._files:
+                    if file not in self._names:
+                        self._names[file] = _own_module_name(file) or self._module_name(file)
+                    importlib.import_module(self._names[file])
+        finally:
+            _component_files.end_loading()
         if self._shared is None:
             self._import_random_if_named()
 
@@ -103,9 +108,11 @@ class Library:
         self.counters = tuple(_counters.declared)
         self.entries = [_entry_of(component) for component in components]
 
-    def seed_installed_generators(self, seed: int) -> bool:
-        """Returns True if there are any such generators. The modules may have drawn from them, so they must be executed again."""
-        return _seeding.begin_execution(seed)
+    def begin_execution(self, seed: int) -> bool:
+        """Returns True if the modules must be executed again, because they have changed files or may have drawn from the
+        generators of installed packages.
+        """
+        return _seeding.begin_execution(seed) | _component_files.begin_execution()
 
     def versions(self) -> str:
         """The versions of Python, and of the installed packages that the modules use."""

@@ -8,14 +8,14 @@ from typing import Any, Callable, Iterator
 
 from . import _carried_files, _cleanup, _descriptors, _reads
 from ._imports import is_installed
-from ._path_changes import absolute
+from ._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute
 from ._reads import Question
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
 MIRROR_NAME = "files"  # within the folder of an application
 private_folder = "//"  # holds the folders of applications; no path begins with the default
 application: Any = None  # the FileAccess of the process that is running
-file_guard: Any = None  # the FileAccess that protects the real files from that process, or from the import of a package
+file_guard: Any = None  # the FileAccess that protects the real files from that process, from other components or from an import
 guarded_events: frozenset[str] = frozenset()  # the audit events that it takes
 is_copying = False
 _any_opened = False
@@ -31,6 +31,10 @@ def copying() -> Iterator[None]:
         yield
     finally:
         is_copying = outer
+
+
+def is_private(path: str) -> bool:
+    return path.startswith(private_folder)
 
 
 def with_real_paths(text: str) -> str:
@@ -80,7 +84,7 @@ def note_open(path: object, mode: object, flags: int) -> None:
             _descriptors.note_open(name)
         note_data(name, flags)
 
-    if writes and name != os.devnull and not name.startswith(private_folder):
+    if writes and name != os.devnull and not (application and name.startswith(private_folder)):
         _any_opened = True
     note_use(path, writes)
 
@@ -92,6 +96,18 @@ def database_file(path: object) -> tuple[str, bool]:
         from urllib.parse import unquote, urlsplit
         name, query = unquote(urlsplit(name).path), urlsplit(name).query
     return "" if name == ":memory:" or "mode=memory" in query else name, "mode=ro" not in query
+
+
+def changes_of(event: str, arguments: tuple[Any, ...]) -> list[tuple[str, Change]]:
+    """Lists what an audit event would change. Each path is absolute or empty."""
+    if event in CHANGES:
+        return [(absolute(arguments[each.path], each.folder and arguments[each.folder]), each) for each in CHANGES[event]]
+    if event == "open" and not isinstance(arguments[0], int) and arguments[2] & WRITING_FLAGS:
+        return [(absolute(arguments[0]), WRITE)]
+    if event == "sqlite3.connect":
+        name, writes = database_file(arguments[0])
+        return [(absolute(name), WRITE)] if writes else []
+    return []
 
 
 def note_database(path: object) -> None:

@@ -35,6 +35,8 @@ CHANGES = {
 }
 WRITE = Change("opened `{}` for writing", existing=None, follows=True, question=Question.PERMISSIONS)
 WRITING_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
+LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
+PATH_EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *LISTINGS, *CHANGES})
 
 
 def absolute(path: Any, folder: int | None = None) -> str:

@@ -13,7 +13,7 @@ _NOT_PACKAGES = {*sys.stdlib_module_names, *(name.partition(".")[0] for name in 
 
 def versions(user_modules: Mapping[str, types.CodeType]) -> str:
     """Covers the modules that have been imported, and those that a function of the user will import."""
-    names = {*sys.modules, *(name for code in user_modules.values() for name in _imported_by(code))}
+    names = {*sys.modules, *(name for code in user_modules.values() for name in imported_by(code))}
     packages = {name.partition(".")[0] for name in names.difference(user_modules)} - _NOT_PACKAGES - {""}
     packages = {name for name in packages if not name.startswith("_sysconfigdata")}
 
@@ -25,12 +25,12 @@ def versions(user_modules: Mapping[str, types.CodeType]) -> str:
     return "\n".join(["%d.%d.%d" % sys.version_info[:3], *sorted(found)])
 
 
-def _imported_by(code: types.CodeType) -> Iterator[str]:
+def imported_by(code: types.CodeType) -> Iterator[str]:
     if dis.opmap["IMPORT_NAME"] in code.co_code:  # most functions import nothing, and decoding is slow
         yield from (each.argval for each in dis.get_instructions(code) if each.opname == "IMPORT_NAME")
     for constant in code.co_consts:
         if isinstance(constant, types.CodeType):
-            yield from _imported_by(constant)
+            yield from imported_by(constant)
 
 
 def _distributions_of(packages: set[str]) -> Iterator[str]:

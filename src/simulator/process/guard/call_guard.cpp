@@ -23,16 +23,19 @@ bool announce_guard_state() {
 
 }  // namespace
 
-bool begin_call_guard(std::string_view own_folder) {
-  GuardState::Rules& rules = guard_state.rules;
-  CONCLAVE_ASSERT(own_folder.size() < rules.own_folder.size());
-  rules.own_folder.at(own_folder.copy(rules.own_folder.data(), own_folder.size())) = '\0';
-  take_guard_findings();
+bool begin_call_guard() {
+  if (guard_state.rules.own_folder.front() == '\0') set_guarded_folder("/dev/null");
 
   if (announce_guard_state()) return true;
   if (std::exchange(has_tried_supervisor, true)) return false;
   start_supervisor();
   return announce_guard_state();
+}
+
+void set_guarded_folder(std::string_view own_folder) {
+  GuardState::Rules& rules = guard_state.rules;
+  CONCLAVE_ASSERT(own_folder.size() < rules.own_folder.size());
+  rules.own_folder.at(own_folder.copy(rules.own_folder.data(), own_folder.size())) = '\0';
 }
 
 bool set_guarded_step(bool is_in_step) {

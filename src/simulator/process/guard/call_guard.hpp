@@ -15,9 +15,10 @@
 
 namespace conclave {
 
-/// Begins an execution whose applications may change `own_folder`, which is absolute and has no links. Returns false if
-/// this system cannot guard the process. From then on, all later threads are always guarded.
-bool begin_call_guard(std::string_view own_folder);
+/// Returns false if this system cannot guard the process. From then on, all later threads are always guarded.
+bool begin_call_guard();
+/// Guarded code may change this folder, which is absolute and has no links. Until the first call it may change none.
+void set_guarded_folder(std::string_view own_folder);
 
 /// The main thread is guarded while `is_in_step`. Returns the previous value.
 bool set_guarded_step(bool is_in_step);
