@@ -117,7 +117,7 @@ class PythonInputs(CliTest):
         self.assertEqual([2, 0, 2], [self.runs_done(), self.runs_done(OLDPWD="/"), self.runs_done(OTHER="1")])
 
     def test_a_package_that_is_installed_again_with_the_same_version(self):
-        path = {"PYTHONPATH": str(self.folder / "site-packages")}
+        path = {"PYTHONPATH": str(self.folder / "site-packages"), "PYTHONDONTWRITEBYTECODE": ""}
         module = self.write("site-packages/shop/__init__.py", "PRICE = 1")
         self.define("import shop")
         self.assertEqual([2, 0], [self.runs_done(**path), self.runs_done(**path)])

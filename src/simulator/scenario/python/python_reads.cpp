@@ -21,9 +21,13 @@ void PythonReads::note_question(const Question& question) {
   if (!is_new) return;
 
   if (!question.is_about_shell()) entry->second.stamp = file_stamp(question.subject);
+
+  // The stamp of a package's folder changes when Python creates its cache, so a sweep needs that answer at once.
+  const bool can_wait =
+      question.kind == QuestionKind::content || (question.kind == QuestionKind::package && !wants_compiled_reads_);
   if (question.kind == QuestionKind::listing) {
     entry->second.names = listed_names(question.subject);
-  } else if (question.kind != QuestionKind::content && question.kind != QuestionKind::package) {
+  } else if (!can_wait) {
     entry->second.answer = answer_to(question);
   }
 }
