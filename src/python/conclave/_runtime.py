@@ -124,6 +124,11 @@ def leave_process() -> None:
         process.leave()
 
 
+def has_shared_changed_package() -> bool:
+    copies = sys.modules.get(f"{__package__}._applications._package_copies")
+    return bool(copies and copies.PackageCopies.has_shared_changed_package())
+
+
 def final_processes() -> list[Any]:
     protocol = sys.modules.get(f"{__package__}._applications._protocol")
     return list(protocol.final_processes()) if protocol else []

@@ -22,6 +22,7 @@
 #include "simulator/process/setup_error.hpp"
 #include "simulator/scenario/python/application_outputs.hpp"
 #include "simulator/scenario/python/python_files.hpp"
+#include "simulator/scenario/python/python_repetition.hpp"
 #include "simulator/scenario/python/shell_variables.hpp"
 
 namespace conclave::python {
@@ -95,12 +96,21 @@ DescribedException record_failure(const Context& context, const Object& exceptio
   return {described["type"].as<std::string>(), detail};
 }
 
+bool has_shared_changed_package() {
+  try {
+    return runtime("has_shared_changed_package")().as<bool>();
+  } catch (const Raised&) {
+    throw UserError(take_exception_text());
+  }
+}
+
 class ExceptionCheck final : public Checker {
  public:
   ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {
     StepScope::begin_execution();
     ProgressGuard::reset();
     failures = {};
+    python_needs_repetition = &has_shared_changed_package;
     library.begin_execution(facts.seed);
     runtime("set_run_length")(nanoseconds(facts.stop_at));
     exception_checks++;

@@ -5,7 +5,7 @@ process, and every later life, executes the package again, together with the pac
 time of the first import. The next execution of a search hands out the shared copy again, unless its variables have changed.
 
 The copies of all dependencies would make a search about twice as slow. So after the first execution, processes share a package
-that only other packages import, until an execution has changed its variables.
+that only other packages import, until an execution has changed its variables. The search then repeats that execution.
 
 A compiled module cannot be executed twice. So a package stays shared if it, or a package that imports it, has one. The note
 `shared_library` then reports changes of its variables.
@@ -25,13 +25,27 @@ class PackageCopies:
 
     _has_executed = False
     _unwatched: set[str] = set()  # A single run saves the time to watch packages, so any later execution takes them as changed.
+    _shared_on_trial: set[str] = set()  # These are shared in the latest execution because they have not changed so far.
+    _has_compared = False  # whether `changed_packages` covers that execution
 
     def __init__(self) -> None:
         self._is_first, PackageCopies._has_executed = not PackageCopies._has_executed, True
         self._is_single_run = native.gives_advice() and native.is_first_process()
         _shared_variables.changed_packages.update(self._unwatched)
-        _shared_variables.find_changed_packages()
+        if not self._has_compared:
+            _shared_variables.find_changed_packages()
+        PackageCopies._has_compared = False
+        self._shared_on_trial.clear()
         self._owners: dict[str, object] = {}
+
+    @classmethod
+    def has_shared_changed_package(cls) -> bool:
+        """Call it when an execution has ended."""
+        if cls._has_compared or not cls._shared_on_trial:
+            return False
+        _shared_variables.find_changed_packages()
+        cls._has_compared = True
+        return not cls._shared_on_trial.isdisjoint(_shared_variables.changed_packages)
 
     def own_packages(self, process: object, names: set[str], arguments: Iterable[str]) -> set[str]:
         """Gives the process the free shared copies of the packages that it uses, and returns those that it must execute.
@@ -45,7 +59,9 @@ class PackageCopies:
         else:
             _shared_variables.watch_packages(filter(can_be_copied, used))
         if not self._is_first:
-            used &= names | programs | _dependents.imported_by(programs) | _shared_variables.changed_packages
+            on_trial = used - names - programs - _dependents.imported_by(programs) - _shared_variables.changed_packages
+            self._shared_on_trial.update(filter(can_be_copied, on_trial))
+            used -= on_trial
 
         taken = {package for package in used if self._owners.setdefault(package, process) is not process}
         needed = taken | programs | (used & _shared_variables.changed_packages) | set(finder.effects)

@@ -11,6 +11,7 @@
 #include "simulator/run/judge/checker_set.hpp"
 #include "simulator/scenario/draft.hpp"
 #include "simulator/scenario/groups/selection.hpp"
+#include "simulator/scenario/python/python_repetition.hpp"
 #include "words/consensus/events.hpp"
 #include "words/field_leaves.hpp"
 
@@ -456,6 +457,11 @@ Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> qu
 
   Execution execution;
   static_cast<Judgement&>(execution) = checked.run(observers, stop_);
+
+  // The caller's observer cannot forget what it has seen.
+  if (!observer && python_needs_repetition && python_needs_repetition())
+    return execute(nullptr, quiet, records_receivers);
+
   coverage.conclude(execution);
   execution.states = states.conclude();
   return execution;
