@@ -37,6 +37,7 @@ class PackageCopies:
         PackageCopies._has_compared = False
         self._shared_on_trial.clear()
         self._owners: dict[str, object] = {}
+        self._sharing: set[tuple[str, object]] = set()  # It has each compiled dependency with the processes that use it.
 
     @classmethod
     def has_shared_changed_package(cls) -> bool:
@@ -58,7 +59,9 @@ class PackageCopies:
             self._unwatched.update(used)
         else:
             _shared_variables.watch_packages(filter(can_be_copied, used))
-        if not self._is_first:
+        if self._is_first:
+            self._note_compiled_dependencies(process, used - names)
+        else:
             on_trial = used - names - programs - _dependents.imported_by(programs) - _shared_variables.changed_packages
             self._shared_on_trial.update(filter(can_be_copied, on_trial))
             used -= on_trial
@@ -66,6 +69,12 @@ class PackageCopies:
         taken = {package for package in used if self._owners.setdefault(package, process) is not process}
         needed = taken | programs | (used & _shared_variables.changed_packages) | set(finder.effects)
         return {member for package in needed if can_be_copied(package) for member in _dependents.with_dependents(package)}
+
+    def _note_compiled_dependencies(self, process: object, packages: set[str]) -> None:
+        """They stay shared, so a change of their variables needs a note."""
+        new = [each for each in sorted(packages & finder.compiled_packages - {"greenlet"}) if (each, process) not in self._sharing]
+        self._sharing.update((each, process) for each in new)
+        _shared_variables.add_application(new)
 
 
 def can_be_copied(package: str) -> bool:

@@ -237,7 +237,8 @@ def watch_imported_packages() -> None:
 def find_changed_packages() -> None:
     """Updates `changed_packages`. Requires that no application is running."""
     for module, earlier in _installed.items():
-        if (package := module.partition(".")[0]) not in changed_packages and _Snapshot.of_installed(module).changes_since(earlier):
+        package = module.partition(".")[0]
+        if package not in changed_packages and can_be_copied(package) and _Snapshot.of_installed(module).changes_since(earlier):
             changed_packages.add(package)
 
 
