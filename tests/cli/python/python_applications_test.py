@@ -114,6 +114,25 @@ class Memory(ApplicationTest):
             """, count=2)
         self.expect(OK, self.conclave("explore", "run.yaml", "--schedules=6", "--jobs=1", environment=self.environment))
 
+    def test_a_search_repeats_the_execution_that_first_changes_a_dependency(self):
+        self.install("store", "items = []")
+        self.install("service", "from store import items")
+        self.application("""
+            import service, socket, sys, time
+            port = socket.socket(type=socket.SOCK_DGRAM)
+            port.bind(("", 1))
+            port.sendto(b"", (sys.argv[1], 1))
+            time.sleep(0.1)
+            port.settimeout(0.1)
+            try:
+                port.recv(1)
+            except TimeoutError:
+                service.items.append(sys.argv[1])
+            time.sleep(0.5)
+            assert set(service.items) <= {sys.argv[1]}
+            """, count=2, options="arguments: ['{peers}']")
+        self.expect(OK, self.conclave("explore", "run.yaml", "--schedules=30", "--jobs=1", environment=self.environment))
+
     def test_the_tables_of_the_standard_library_belong_to_one_life(self):
         self.application("""
             import builtins, csv, logging, mimetypes, os, sys, time
@@ -130,6 +149,21 @@ class Memory(ApplicationTest):
             """, count=2, options="arguments: ['{rank}']",
                          more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 2s, lasts: 1s }]")
         self.assertEqual({"node[0]": ["6", "0"], "node[1]": ["0"]}, self.output())
+
+    def test_a_patch_of_a_standard_module_belongs_to_one_life(self):
+        self.application("""
+            import os, string, sys, time, unittest.mock
+            if sys.argv[1] == "0" and not time.monotonic():
+                os.path.shop, string.digits = 1, ""
+                del string.octdigits
+                unittest.mock.patch("colorsys.ONE_THIRD", 0).start()
+            time.sleep(1)
+            print(sum([hasattr(os.path, "shop"), not string.digits, not hasattr(string, "octdigits"),
+                       not __import__("colorsys").ONE_THIRD]))
+            time.sleep(2)
+            """, count=2, options="arguments: ['{rank}']",
+                         more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 2s, lasts: 1s }]")
+        self.assertEqual({"node[0]": ["4", "0"], "node[1]": ["0"]}, self.output())
 
     def test_many_processes_share_collections_but_no_finaliser_of_a_dead_one_acts(self):
         self.application("""
@@ -155,6 +189,11 @@ class Memory(ApplicationTest):
 
     def test_a_package_with_a_compiled_module_is_shared_with_a_note(self):
         self.application("import numpy; numpy.visits = getattr(numpy, 'visits', 0) + 1; numpy.newaxis = numpy.visits", count=2)
+        self.output()
+        self.assertIn("`numpy.newaxis`", self.advice["shared_library"])
+
+        self.install("service", "import numpy\ndef visit(): numpy.newaxis = object()")
+        self.application("import service; service.visit()", count=2)
         self.output()
         self.assertIn("`numpy.newaxis`", self.advice["shared_library"])
 

@@ -11,23 +11,30 @@ from typing import Any, Callable, Iterable
 from .._native import PACKAGE
 from .._stdlib._seeding import ImportScope
 
+_OWN_PACKAGES = {PACKAGE, *sys.stdlib_module_names}
 _import = builtins.__import__
 _importers: dict[str, set[str]] = collections.defaultdict(set)
 _imported: dict[str, set[str]] = collections.defaultdict(set)
 
 
-def _ignore(package: str, importer: str) -> None:
+def _ignore(*arguments: object) -> None:
     pass
 
 
 before_use: Callable[[str, str], None] = _ignore  # The running process takes each imported package, and the importing module.
+after_use: Callable[[str, Iterable[str]], None] = _ignore  # It takes each standard module that other code imports, and its names.
 
 
 def recording_import(name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0) -> Any:
     """Replaces builtins.__import__."""
-    if level == 0:
-        note_import(name, str(globals.get("__name__")) if type(globals) is dict else "")
-    return _import(name, globals, locals, fromlist, level)
+    if level:
+        return _import(name, globals, locals, fromlist, level)
+
+    note_import(name, importer := str(globals.get("__name__")) if type(globals) is dict else "")
+    module = _import(name, globals, locals, fromlist, level)
+    if name.partition(".")[0] in sys.stdlib_module_names and importer.partition(".")[0] not in _OWN_PACKAGES:
+        after_use(name, fromlist or ())
+    return module
 
 
 def note_import(name: str, importer: str = "") -> None:

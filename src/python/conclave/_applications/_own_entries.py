@@ -1,7 +1,8 @@
 """The dictionaries of the interpreter in which a process has its own entries, such as the variables of `builtins`.
 
 The standard library is never executed twice, and compiled code holds these dictionaries themselves. So a process puts its entries
-into them for each step, and takes out afterwards all that it has changed.
+into them for each step, and takes out afterwards all that it has changed. That would be too slow for all standard modules, so
+these report each assignment to an attribute.
 """
 
 import operator
@@ -34,19 +35,31 @@ class _Dictionary:
 class OwnEntries:
     def __init__(self) -> None:
         self._dictionaries: dict[int, _Dictionary] = {}
+        self._attributes: dict[tuple[object, str], Any] = {}  # It has the values that are not in place.
 
     def add(self, entries: dict[str, Any], always_shared: tuple[str, ...] = ()) -> None:
         """From now on, the changes that the process makes in this dictionary are its own."""
         if (address := id(entries)) not in self._dictionaries:
             self._dictionaries[address] = _Dictionary(entries, always_shared)
 
+    def add_attribute(self, module: object, name: str) -> None:
+        """Call it before the process changes the attribute, which is its own from now on."""
+        self._attributes.setdefault((module, name), vars(module).get(name, _ABSENT))
+
+    def _swap_attributes(self) -> None:
+        for (module, name), value in self._attributes.items():
+            self._attributes[module, name] = vars(module).get(name, _ABSENT)
+            _update(vars(module), {name: value})
+
     def enter(self) -> None:
+        self._swap_attributes()
         for each in self._dictionaries.values():
             each.shared = each.entries.copy()
             if each.own:
                 _update(each.entries, each.own)
 
     def leave(self) -> None:
+        self._swap_attributes()
         for each in self._dictionaries.values():
             each.own = _differences(each.shared, each.entries)
             if each.own:

@@ -2,7 +2,7 @@
 
 That state is its modules, `sys.argv`, `sys.path`, environment, working directory, process id, default socket timeout, event loop
 policy, umask, `atexit` functions, handlers and levels of `logging`, and types of `mimetypes`. It also has the entries that it puts
-into `builtins`, `sys`, its loggers and the dialects of `csv` (_own_entries.py).
+into `builtins`, `sys`, its loggers and the dialects of `csv`, and its patches of other standard modules (_own_entries.py).
 
 When the main thread ends, the process waits for its other threads unless they are daemons, calls its `atexit` functions and closes
 its sockets. os._exit() only closes the sockets.
@@ -28,13 +28,13 @@ import threading
 import types
 import weakref
 from importlib.machinery import ModuleSpec, SourceFileLoader
-from typing import Any, Callable, NoReturn
+from typing import Any, Callable, Iterable, NoReturn
 
 from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
 from .._interpreter._cleanup import Cleanup
 from .._interpreter._imports import WaitingThread, finder, importing_package, is_installed, refuse_threads
 from .._interpreter._warnings import SetupError, Unobserved, lost_exceptions, refused
-from .._native import native
+from .._native import PACKAGE, native
 from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
 from . import _compiled_code, _dependents, _environment, _final_state, _logged_errors, _output, _write_calls
@@ -119,7 +119,8 @@ class Process:
         own: list[tuple[object, dict[str, object]]] = [
             (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
                    "stdout": _output.stream, "stderr": _output.stream}),
-            (builtins, {"__import__": _dependents.recording_import}), (_dependents, {"before_use": self._use_package}),
+            (builtins, {"__import__": _dependents.recording_import}),
+            (_dependents, {"before_use": self._use_package, "after_use": _watch_standard_module}),
             (mimetypes, copy.deepcopy({name: vars(mimetypes).get(name) for name in _MIME_TABLES})),
             (_open_files, {"application": self._access, "file_guard": self._access}),
             (_logged_errors, {"current": self.logged_errors}),
@@ -383,7 +384,40 @@ def _import_module(name: str, package: str | None = None) -> types.ModuleType:
     """The original does not call `__import__`."""
     if isinstance(name, str) and not name.startswith("."):
         _dependents.note_import(name, str(sys._getframe(1).f_globals.get("__name__")))
-    return _import_unseen_module(name, package)
+    module = _import_unseen_module(name, package)
+    if current:  # `unittest.mock` finds its targets like this.
+        _watch_standard_module(name, ())
+    return module
+
+
+class _StandardModule(types.ModuleType):
+    """A process that replaces one of its attributes does so only for itself."""
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        _note_patch(self, name)
+        super().__setattr__(name, value)
+
+    def __delattr__(self, name: str) -> None:
+        _note_patch(self, name)
+        super().__delattr__(name)
+
+
+def _note_patch(module: types.ModuleType, name: str) -> None:
+    """Code that all processes share patches a module only once, unless it does so for a test."""
+    if current and not ImportScope.current:
+        package = str(sys._getframe(2).f_globals.get("__name__")).partition(".")[0]
+        is_shared = package == PACKAGE or package in sys.stdlib_module_names or not can_be_copied(package)
+        if not is_shared or package in ("unittest", "_pytest"):
+            current.entries.add_attribute(module, name)
+
+
+def _watch_standard_module(name: str, members: Iterable[str]) -> None:
+    """The attributes of a watched module are slower to read, so it must be one that a process has imported itself."""
+    package = name.partition(".")[0]
+    if package in sys.stdlib_module_names and package not in ("sys", "builtins") and not ImportScope.current:
+        for each in (package, name, *(f"{name}.{member}" for member in (*members, "path"))):
+            if type(module := sys.modules.get(each)) is types.ModuleType:
+                module.__class__ = _StandardModule
 
 
 _get_shared_logger, _import_unseen_module = logging.getLogger, importlib.import_module
