@@ -16,6 +16,7 @@ class Reader(conclave.Agent):
     def on_start(self):
         during_run()
 """
+WRITER = "python: [code_a.py], python_outside_access: true, agents: [{ group: a, stack: [reader] }]"
 APPLICATION = "agents: [{ group: a, stack: [python_application], python_application: { run: code_a.py } }]"
 
 
@@ -130,7 +131,7 @@ class PythonInputs(CliTest):
             def during_run(self):
                 with sqlite3.connect(HERE / "cache.db") as database:
                     database.execute("create table if not exists entries (name primary key)")
-                    database.execute("insert or ignore into entries values (?)", [len(self.peers) // 2])""")
+                    database.execute("insert or ignore into entries values (?)", [len(self.peers) // 2])""", WRITER)
         self.write("code_a.py", (self.folder / "code_a.py").read_text().replace("  during_run()", "  during_run(self)"))
         design = (self.folder / "sweep.yaml").read_text() + "parameters: [grid: { agents.a.count: [%s] }]\n"
         self.write("sweep.yaml", design % "2, 3, 4, 5")
@@ -153,7 +154,7 @@ class PythonInputs(CliTest):
                 with open(HERE / "log.txt", "a") as log, sqlite3.connect(HERE / "log.db") as database:
                     log.write("run")
                     database.execute("create table if not exists runs (number)")
-                    database.execute("insert into runs values (1)")""")
+                    database.execute("insert into runs values (1)")""", WRITER)
         self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
 
     def test_a_module_whose_name_an_application_computes(self):
@@ -221,11 +222,23 @@ class PythonInputs(CliTest):
         self.define(f'ctypes.CDLL(None).open({bytes(self.write("data/table", "1"))}, 0)', APPLICATION)
         self.assert_depends_on("data/table")
 
+    def test_a_file_that_compiled_code_only_tests_or_lists(self):
+        self.write("listed/old", "")
+        for call, name in (('access(bytes(HERE / "a"), 0)', "a"), ('opendir(bytes(HERE / "listed"))', "listed/new"),
+                           ('stat(bytes(HERE / "b"), ctypes.create_string_buffer(512))', "b")):
+            with self.subTest(call):
+                self.define(f"during_run = lambda: ctypes.CDLL(None).{call}")
+                self.assert_depends_on(name)
+
+        self.define('ctypes.CDLL(None).access(bytes(HERE / "c"), 0)', APPLICATION)
+        self.assert_depends_on("c")
+
     def test_a_file_that_compiled_code_changes_is_no_input(self):
         self.define("""
             def during_run():
                 libc = ctypes.CDLL(None)
-                assert libc.write(libc.open(bytes(HERE / "log"), os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600), b"run", 3) == 3""")
+                assert libc.write(libc.open(bytes(HERE / "log"), os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600), b"run", 3) == 3""",
+                    WRITER)
         self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
 
 
@@ -261,6 +274,7 @@ QUERIES = {
     "opened_in_descriptor": ("os.open('file', os.O_RDONLY, dir_fd=os.open(data, os.O_RDONLY))", rewrite),
 }
 TIMES = {
+    "time_of_folder": ("os.path.getmtime(data / 'empty')", lambda folder: os.utime(folder / "empty", (1, 1))),
     "time": ("os.path.getmtime(data / 'file')", set_time),
     "time_of_descriptor": ("os.fstat(os.open(data / 'file', os.O_RDONLY)).st_mtime", set_time),
 }

@@ -167,7 +167,7 @@ class Mirror:
     def ask(self, question: Question, path: str) -> None:
         """Records a question about the real entry from which a resolved path stems, even if the program has changed it since."""
         first = self.first_path_of(path)
-        if question == Question.STATUS and first.startswith(self.top):  # the times of a copy are simulated
+        if question in (Question.STATUS, Question.TIME) and first.startswith(self.top):  # the times of a copy are simulated
             question = Question.SIZE
         _open_files.ask_about_original(question, first + os.sep if first == self.top else first)
 

@@ -16,6 +16,7 @@ from ._reads import Question
 # These functions use only the type in a file's status.
 _TYPE_TESTS = {"exists", "lexists", "isfile", "isdir", "islink", "ismount", "is_file", "is_dir", "is_symlink", "realpath",
                "resolve", "samefile", "glob", "rglob", "_iglob"}
+_TIMES = {"st_mtime", "st_mtime_ns", "st_ctime", "st_ctime_ns"}
 _MAPPING_MODULES = ("os", "collections", "_collections_abc")
 _CHANGED_PATHS = {"mkdir": 1, "rmdir": 1, "remove": 1, "unlink": 1, "rename": 2, "replace": 2}  # the leading arguments
 
@@ -66,10 +67,17 @@ def question_of_caller(question: Question) -> Question | None:
     frame: FrameType | None = sys._getframe()
     while frame and _reads.package_of(frame) == PACKAGE:
         frame = frame.f_back
+    names: tuple[str, ...] = ()
     while frame and (_reads.package_of(frame) in _reads.PATH_MODULES or frame.f_globals is globals()):
         if frame.f_code.co_name in _TYPE_TESTS:
             question = Question.TYPE
+        names += frame.f_code.co_names
         frame = frame.f_back
+
+    # The time of a folder changes with any entry, so it counts only if the code names it. Imports use it for their caches.
+    if question == Question.STATUS and frame and not _reads.package_of(frame).startswith("importlib"):
+        if not _TIMES.isdisjoint(names + frame.f_code.co_names):
+            question = Question.TIME
 
     # A traceback checks the status of each source file, whose content is an input anyway.
     return question if frame and _reads.package_of(frame) not in (PACKAGE, "linecache") else None
