@@ -125,6 +125,15 @@ class SecretData(ApplicationTest):
         self.assertEqual(["node-0", "node-0/home", "node-0/home/log"], self.files(self.folder / "results/out/outputs"))
         self.assertRegex(self.advice["application_files"], r"--copy-data.*cache_\$API_KEY")
 
+    def test_an_input_that_is_named_after_a_variable_is_listed_by_its_name(self):
+        self.environment = {"API_KEY": SECRET}
+        self.write(f"{SECRET}.json", "1")
+        self.application("import os, time\nopen(f'{os.path.dirname(__file__)}/{os.environ[\"API_KEY\"]}.json').close()\n"
+                         "time.sleep(1)", options="environment: [API_KEY]")
+        self.assertEqual([], self.files_with_secret())
+        self.assertIn("${API_KEY}.json", (self.folder / "results/out/verdict.json").read_text())
+        self.expect(OK, self.conclave("waits", "results/out", environment=self.environment))
+
     def test_a_default_from_the_shell_is_not_written_out(self):
         self.environment = {"API_KEY": SECRET}
         self.write("caller.py", CALLER)

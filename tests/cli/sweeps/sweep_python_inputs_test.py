@@ -113,6 +113,16 @@ class PythonInputs(CliTest):
         self.write("made-up-key.json", "2")
         self.assertEqual(2, self.runs_done(KEY="made-up-key"))
 
+    def test_a_path_with_an_encoded_variable(self):
+        self.define("""
+            from urllib.parse import quote
+            during_run = lambda: [(HERE / name).exists() for name in (os.environ["URL"], quote(os.environ["URL"], safe=""))]""")
+        url = {"URL": "db://made-up-key/a b"}
+        self.assertEqual([2, 0], [self.runs_done(**url), self.runs_done(**url)])
+        self.assertNotIn(b"made-up-key", (self.folder / "results/sweep.sqlite").read_bytes())
+        self.write("db%3A%2F%2Fmade-up-key%2Fa%20b", "")
+        self.assertEqual(2, self.runs_done(**url))
+
     def test_all_variables(self):
         self.define("during_run = os.environ.copy")
         self.assertEqual([2, 0, 2], [self.runs_done(), self.runs_done(OLDPWD="/"), self.runs_done(OTHER="1")])
