@@ -122,7 +122,7 @@ class LaterAttackers(CliTest):
         self.assertEqual(2, len(notes(report, "remembered_attacker")))
 
     def test_an_invariant_that_holds_runs_once_for_each_change(self):
-        self.simulate("checks=[logged]", OK)
+        self.simulate("checks=[logged]", OK, "--set=python_outside_access=true")
         self.assertEqual(4 + 2 * 12 + 5 + 9, len((self.folder / "calls.txt").read_text().splitlines()))
 
     def test_further_instances_see_the_times_of_the_past_changes(self):

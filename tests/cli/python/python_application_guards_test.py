@@ -64,6 +64,18 @@ class GuardTest(ApplicationTest):
             """))
         self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n" + more)
 
+    def protocol(self, on_import="", on_start="pass", more=""):
+        """Each piece of code is one line."""
+        self.write("mine.py", textwrap.dedent(f"""
+            import conclave, logging, os, sqlite3
+            {on_import}
+            @conclave.protocol("mine")
+            class Mine(conclave.Agent):
+                def on_start(self):
+                    {on_start}
+            """))
+        self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n" + more)
+
     def run_program(self, code, program, *flags, argument="", options=""):
         """Returns the detail of `no_exceptions`."""
         self.write("project/shop/main.py", PRELUDE + textwrap.dedent(program))
@@ -108,6 +120,25 @@ class OnEverySystem:
         self.command(OK, "validate", "run.yaml")
         self.assertEqual(("", False), (till.read_text(), self.orders.exists()))
 
+    def test_a_protocol_changes_only_copies_and_the_result_folder_keeps_them(self):
+        self.environment["TMPDIR"] = str(self.write("temporary/other", "").parent)
+        till = self.write("till.txt", "mine")
+        code = {"on_import": "logging.basicConfig(filename='log.txt'); open('till.txt', 'w').close()",
+                "on_start": f"os.remove('{self.orders}'); logging.error(os.path.getsize('till.txt')); sqlite3.connect('a.db')"}
+        self.protocol(**code)
+        self.write("sweep.yaml", "scenario: run.yaml\nrepetitions: 3\n")
+        self.command(OK, "validate", "run.yaml")
+        self.assertNotIn("no_exceptions", self.command(OK, "sweep", "run", "sweep.yaml", "--jobs=1").stdout)
+        self.assertRegex(self.command(OK, "run", "run.yaml", "--out=out", "--twice").stdout, "(?s)`a.db`.*`python_outside_access:")
+
+        self.assertEqual(("mine", ORDERS), (till.read_text(), self.orders.read_text()))
+        self.assertEqual([], [*self.folder.glob("log.txt"), *self.folder.glob("a.db"), *self.folder.glob("temporary/conclave*")])
+        self.assertEqual("ERROR:root:0\n", (self.folder / "out/outputs/log.txt").read_text())
+
+        self.protocol(**code, more="python_outside_access: true")
+        self.command(OK, "run", "run.yaml")
+        self.assertEqual(("", False), (till.read_text(), self.orders.exists()))
+
     def test_python_reads_any_file_of_the_project(self):
         self.write("project/data/deep/large", "x" * (2 << 20))
         self.run_program(OK, """
@@ -143,6 +174,15 @@ class WithCompiledPackages(OnEverySystem):
             self.install_for_protocol("till", code, imports_late)
             self.command(OK, "run", "run.yaml")
             self.assertEqual(ORDERS, self.orders.read_text())
+
+    def test_a_protocol_changes_no_real_file_through_compiled_code(self):
+        change = f"etree.ElementTree(etree.Element('orders')).write('{self.orders}')"
+        self.protocol(f"from lxml import etree; {change}")
+        self.command(USAGE, "validate", "run.yaml")
+        for code in (("from lxml import etree", change), ("", f"from lxml import etree; {change}")):
+            self.protocol(*code)
+            self.command(CHECK_FAILED, "run", "run.yaml")
+        self.assertEqual(ORDERS, self.orders.read_text())
 
     def test_zeromq_is_refused_at_its_first_socket_even_if_the_error_is_caught(self):
         sink = self.own_socket()

@@ -340,8 +340,8 @@ class Process(PythonTest):
                     return {}
             """))
         self.simulate()
-        self.assertEqual("0\n1\n2\nend", (self.folder / "rows.csv").read_text())
-        self.assertEqual(b"0\n1\n2\n", gzip.decompress((self.folder / "rows.gz").read_bytes()))
+        self.assertEqual("0\n1\n2\nend", (self.folder / "run/outputs/rows.csv").read_text())
+        self.assertEqual(b"0\n1\n2\n", gzip.decompress((self.folder / "run/outputs/rows.gz").read_bytes()))
 
     def test_a_breakpoint_opens_the_debugger(self):
         self.define(in_main("await asyncio.sleep(2)\nbreakpoint()\nprint('continued')"), scenario=ALONE)

@@ -7,6 +7,7 @@ from python_support import SCENARIO, PythonTest, in_main
 from support import CHECK_FAILED, OK, USAGE
 
 ALONE = SCENARIO.replace("count: 3", "count: 1")
+REAL_FILES = "python_outside_access: true\n"
 IMPORTS = "import ctypes, logging, os, pathlib, select, signal, socket, sqlite3, time, traceback\n"
 
 
@@ -44,7 +45,7 @@ class Crashes(ProcessTest):
             for wait in ("time.sleep", "await asyncio.sleep"):
                 with self.subTest(fault=fault, wait=wait):
                     self.main(cleanup.replace("WAIT", wait), before, blocking=wait == "time.sleep", scenario=ALONE,
-                              more=f"faults: [{{ behaviour: {fault}, agents: peer, at: 1s }}]")
+                              more=f"faults: [{{ behaviour: {fault}, agents: peer, at: 1s }}]\n{REAL_FILES}")
                     self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace")).stderr)
                     self.assertEqual(["", ""], [(self.folder / name).read_text() for name in ("own.txt", "a.db")])
                     self.assertNotIn("after", (self.folder / "shared.txt").read_text())
@@ -61,7 +62,7 @@ class Crashes(ProcessTest):
                 def __del__(self):
                     if self.is_first:
                         open("saved.txt", "w").close()
-            """, "faults: [{ behaviour: crash_recover, agents: peer, at: 1s, lasts: 1s, state: lost }]", ALONE)
+            """, "faults: [{ behaviour: crash_recover, agents: peer, at: 1s, lasts: 1s, state: lost }]", ALONE + REAL_FILES)
         self.simulate()
         self.assertFalse((self.folder / "saved.txt").exists())
 
@@ -90,8 +91,8 @@ class Crashes(ProcessTest):
                 logging.exception("failed")
                 os._exit(1)
             """, "logging.basicConfig()\n", scenario=ALONE)
-        self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace", "--twice")).stderr)
-        self.assertEqual("saved", (self.folder / "results.txt").read_text())
+        self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace", "--twice", "--out=run")).stderr)
+        self.assertEqual("saved", (self.folder / "run/outputs/results.txt").read_text())
 
 
 class Notes(ProcessTest):
@@ -141,7 +142,7 @@ class Notes(ProcessTest):
             open("log.txt", "a").write(open("input.txt").read())
             file = pathlib.Path("count.txt")
             file.write_text(file.read_text() + "1" if file.exists() else "")
-            """, scenario=ALONE)
+            """, scenario=ALONE + REAL_FILES)
         self.assertIsNone(self.advice("carried_file"))
         self.assertIn("has read `count.txt`, which", self.advice("carried_file"))
 

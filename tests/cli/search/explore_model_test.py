@@ -169,7 +169,7 @@ class Warnings(ExploreTest):
                 pass
             open("begun", "w").close()
 """))
-        self.write("s.yaml", Crashes.SCENARIO)
+        self.write("s.yaml", Crashes.SCENARIO + "python_outside_access: true\n")
         resumed = ("--state=state", "--without=duplicates")
         self.write("late", "")
         self.explore(self.folder / "s.yaml", "--schedules=3", *resumed)

@@ -381,8 +381,8 @@ const ParamTable& ScenarioSection::params() {
           .add("python", &ScenarioSection::python,
                "Python files that define protocols, checkers and other components; relative to the scenario")
           .add("python_outside_access", &ScenarioSection::python_outside_access,
-               "whether Python modules may use the real network and start programs, and packages change files, "
-               "during imports, which happen for each run and each explored schedule; false by default")
+               "whether Python components may change real files, and their imports, which happen for each run and "
+               "each explored schedule, may use the real network and start programs; false by default")
           .only_if("python is given")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one kind; a star by default")
           .add("placement", &ScenarioSection::placement,
