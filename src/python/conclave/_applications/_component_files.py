@@ -187,9 +187,9 @@ def _end_execution() -> None:
 
 def _begin_changes() -> "FileAccess":
     global _access
-    if not _access:
-        _access = _open_files.file_guard = native.detached(_make_mirror)  # It must not draw from an agent's random stream.
-    return _access
+    access: "FileAccess" = _access or native.detached(_make_mirror)  # It must not draw from an agent's random stream.
+    _access = _open_files.file_guard = access
+    return access
 
 
 @_open_files.copying()

@@ -416,7 +416,8 @@ def _watch_standard_module(name: str, members: Iterable[str]) -> None:
     package = name.partition(".")[0]
     if package in sys.stdlib_module_names and package not in ("sys", "builtins") and not ImportScope.current:
         for each in (package, name, *(f"{name}.{member}" for member in (*members, "path"))):
-            if type(module := sys.modules.get(each)) is types.ModuleType:
+            module = sys.modules.get(each)
+            if type(module) is types.ModuleType:  # noqa: E721
                 module.__class__ = _StandardModule
 
 

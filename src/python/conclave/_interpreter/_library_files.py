@@ -1,4 +1,4 @@
-"""Records the real files that compiled libraries open, test or list by themselves (hosting/library_files.hpp). Only sweeps need that."""
+"""Records the real files that compiled libraries open, test or list by themselves (hosting/library_files.hpp), for sweeps."""
 
 import _imp
 import os
