@@ -43,8 +43,8 @@ class InputCopies(PythonTest):
                            "a/times.csv": "time_s\n0\n1\n", "b/times.csv": "time_s\n0\n2\n"}.items():
             self.write("project/" + name, text)
 
-    def record(self, out="run"):
-        report = self.run_json("project/s.yaml", "--out", out, "--copy-data")
+    def record(self, out="run", *more):
+        report = self.run_json("project/s.yaml", "--out", out, "--copy-data", *more)
         self.assertTrue(report["trace_omitted"])
         return report
 
@@ -88,7 +88,8 @@ sqlite3.connect(HERE / "data/keys.sqlite")
 spec = importlib.util.spec_from_file_location("plugin", HERE / "plugin.py")
 spec.loader.exec_module(importlib.util.module_from_spec(spec))
 (HERE / "logs/new.txt").write_text("")""")
-        not_copied = [each["values"]["file"] for each in self.record()["advisories"] if each["kind"] == "input_not_copied"]
+        report = self.record("run", "--set=python_outside_access=true")
+        not_copied = [each["values"]["file"] for each in report["advisories"] if each["kind"] == "input_not_copied"]
         self.assertEqual([str(self.folder / "project/logs")], not_copied)
         self.assertLessEqual({"data/keys.sqlite", "plugin.py"}, set(self.files(self.folder / "run/inputs")))
 
