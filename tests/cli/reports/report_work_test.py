@@ -1,6 +1,7 @@
 """A report's plots cover all work and all payments, and show the latencies of the console."""
 
 import json
+import re
 import unittest
 
 from report_test import Pages
@@ -63,13 +64,15 @@ class WorkPlots(Pages):
     def test_a_folder_with_many_votes_is_explained_like_its_scenario(self):
         scenario = self.write("s.yaml", MANY_VOTES)
         self.run_json(scenario, "--out", "out")
-        pages = []
+        pages, delayed = [], []
         for source in scenario, "out":
             self.open(self.report(source))
             self.assertIn("The diagram has 1 in 2 messages", self.text("main"))
             pages.append(self.browser.run("[...document.querySelectorAll('ol.causes li')].map((step) => step.innerText)"))
-        self.assertTrue(pages[0])
+            delayed.append(re.findall(r"([\d,]+) messages delayed", self.text("main")))
+        self.assertTrue(pages[0] and delayed[0])
         self.assertEqual(*pages)
+        self.assertEqual(*delayed)
 
     def test_a_sampled_page_has_all_payments_and_omits_what_it_cannot_count(self):
         paid = self.run_json(self.write("s.yaml", AUCTIONS), "--out", "out")["outcome"]["auction"]["paid"]
