@@ -211,6 +211,10 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
     const std::vector<std::string> options = find_component(ProtocolKind::kName, group.protocol.name)->params->names();
     if (!in_turn && std::ranges::find(options, "outstanding") != options.end())
       set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
+
+    // Requests that come at once would make a closed loop, in which a client cannot pack them into other units of work.
+    if (!scenario.roster.find(group.name)->serves.empty() && std::ranges::find(options, "closed_loop") != options.end())
+      set.push_back(fmt::format("agents.{}.{}.closed_loop=false", group.name, group.protocol.name));
   }
 }
 
