@@ -153,7 +153,7 @@ class KnownAnswers(ExecutionTest):
                                   checks=[{"catch_up": {"within": "2s"}}])
                 result = self.run_json(self.write("s.yaml", json.dumps(content)), code=CHECK_FAILED)
                 [failed] = [check for check in result["checks"] if check["state"] == "violated"]
-                self.assertRegex(failed["detail"], r"^replica\[2\] never got beyond slot")
+                self.assertRegex(failed["detail"], r"^replica\[2\] (never got beyond|executed) slot")
                 self.assertIn("replica_behind", kinds(result))
 
     def test_no_replica_is_behind_if_all_executors_are_overloaded_alike(self):

@@ -42,7 +42,7 @@ class MempoolTest(CliTest):
     def completes(self, content):
         result = self.simulate(content)
         self.assertEqual(1, result["performance"]["completed_share"])
-        self.assertEqual(["held", "held"], [check(result, name)["state"] for name in ("availability", "progress")])
+        self.assertEqual(["holds", "holds"], [check(result, name)["state"] for name in ("availability", "progress")])
         return result
 
 
@@ -111,7 +111,7 @@ class Faults(MempoolTest):
             with self.subTest(fault):
                 faults = [{**fault, "agents": "client[3]"}, {"link": "loss", "probability": "5%"}]
                 result = self.simulate(cluster(faults=faults))
-                self.assertEqual("held", check(result, "availability")["state"])
+                self.assertEqual("holds", check(result, "availability")["state"])
                 self.assertGreaterEqual(check(result, "progress")["judged"], 1500)
 
     def test_progress_excuses_more_than_f_faulty_clients(self):

@@ -5,6 +5,9 @@
 // Without `stop_at`, the run waits for a replica that is behind until `within` has passed, counted at the earliest from
 // the end of the planned faults. If `stop_at` comes before the deadline of a replica that has long been behind, the
 // check is untested and names the `stop_at` that decides it.
+//
+// A run also gives the slowest executor time to finish its blocks, however long that takes. So the last slot's block
+// has a deadline of its own.
 
 #include <fmt/format.h>
 
@@ -123,6 +126,7 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
     } else if (const auto* block = event.record->as<BlockExecuted>()) {
       lagging_.on_block_executed(event, block->sequence);
       slots_of(event.agent).add(block->sequence, event, true);
+      last_blocks_[event.agent] = {block->sequence, {block->ended - block->took - block->waited, block->ended}};
     }
   }
 
@@ -162,6 +166,11 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
 
  private:
   using Member = LaggingReplicas::Member;
+
+  struct FinishedBlock {
+    std::uint64_t sequence = 0;
+    TimeWindow in_executor;  ///< From the replica's decision until the end of the block.
+  };
 
   static constexpr Duration kBriefLagLeast = std::chrono::seconds(1);
 
@@ -207,13 +216,34 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
 
     for (const AgentId id : group.agents) {
       const auto member = std::ranges::lower_bound(members, id, {}, &Member::id);
-      if (lagging_.reached(id) >= slots.highest())
+      const bool is_member = member != members.end() && member->id == id;
+      if (lagging_.reached(id) < slots.highest()) {
+        if (is_member)
+          judge_lag(*member, slots, end, cases);
+        else
+          cases.excused++;
+      } else if (is_member && note_late_executor(id, slots)) {
+        cases.violated++;
+      } else {
         cases.held += slots.has_other_led(id, slots.all().size());
-      else if (member == members.end() || member->id != id)
-        cases.excused++;
-      else
-        judge_lag(*member, slots, end, cases);
+      }
     }
+  }
+
+  /// Returns true after noting a violation. The bound counts from when the replica had decided the last slot and
+  /// another one had finished it, so that no fault of the network or of a host adds to the wait.
+  bool note_late_executor(AgentId id, const RequiredSlots& slots) {
+    const auto last = last_blocks_.find(id);
+    if (last == last_blocks_.end() || slots.all().empty() || last->second.sequence != slots.highest()) return false;
+    const auto [decided, ended] = last->second.in_executor;
+    if (ended - std::max({decided, slots.all().back().at, heal_at_}) <= within_) return false;
+
+    const EventPlace& first = slots.first_event(slots.all().size() - 1);
+    violation_.note(
+        fmt::format("{} executed slot {} only at {:.6f} s, although {} had done so at {:.6f} s", roster_.name(id),
+                    slots.highest(), seconds(ended), roster_.name(first.agent), seconds(first.time)),
+        {{id}, {}, {first}});
+    return true;
   }
 
   /// A replica that is excused for good may lie. So its reports make no slot required, and only show that it has moved.
@@ -285,6 +315,7 @@ class ReplicaCatchUp final : public Checker, public EndDemand {
   LaggingReplicas lagging_;
   std::map<AgentId, RequiredSlots> groups_;                  ///< The key is the group's first agent.
   std::map<AgentId, std::uint64_t> reported_while_excused_;  ///< The highest such slot of each replica.
+  std::map<AgentId, FinishedBlock> last_blocks_;
   Violation violation_;
   std::uint64_t followers_ = 0;  ///< The number of undecided replicas that have reached an earlier slot of another.
   std::string long_lag_;         ///< It describes an undecided replica that has long been behind, if there is one.
@@ -298,7 +329,8 @@ const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
      .about =
          "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
          "`executed` or `checkpointed`, or with `decided` if it executes no requests. With an executor, it must also "
-         "have finished the slot's block. Once the group has executed "
+         "have finished the slot's block, and that of the last slot within the bound even if the run lasts longer. "
+         "Once the group has executed "
          "a request, a replica may lack slots without requests at the end of the log. It is excused if it goes down "
          "for good before it is overdue, or is not a member at the end. A replica that has lost its state must reach "
          "the slots again. One that is behind and not yet overdue is undecided, and leaves the check untested if that "
