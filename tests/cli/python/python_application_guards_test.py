@@ -344,7 +344,7 @@ class WithKernelGuards(WithCompiledPackages, GuardTest):
                     pass
             """))
         self.write("run.yaml", "python: [mine.py]\nagents: [{ group: node, stack: [mine] }]\nstop_at: 1s\n")
-        self.run_json("run.yaml", "--no-trace", "--out=out")
+        self.run_json("run.yaml", "--no-trace", "--out=out", "--set=python_outside_access=true")
         verdict = self.folder / "out/verdict.json"
         verdict.write_text(json.dumps(json.loads(verdict.read_text()) | {"trace_omitted": True}))
         self.orders.write_text(ORDERS)

@@ -130,9 +130,9 @@ class SecretData(ApplicationTest):
         self.write(f"{SECRET}.json", "1")
         self.application("import os, time\nopen(f'{os.path.dirname(__file__)}/{os.environ[\"API_KEY\"]}.json').close()\n"
                          "time.sleep(1)", options="environment: [API_KEY]")
-        self.assertEqual([], self.files_with_secret())
+        self.assertEqual([], self.files_with_secret("--no-trace"))
         self.assertIn("${API_KEY}.json", (self.folder / "results/out/verdict.json").read_text())
-        self.expect(OK, self.conclave("waits", "results/out", environment=self.environment))
+        self.expect(OK, self.conclave("trace", "export", "results/out", "--format=shiviz", environment=self.environment))
 
     def test_a_default_from_the_shell_is_not_written_out(self):
         self.environment = {"API_KEY": SECRET}
