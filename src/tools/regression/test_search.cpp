@@ -1,12 +1,14 @@
 #include "tools/regression/test_search.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "simulator/process/child.hpp"
 #include "simulator/process/shell_word.hpp"
 #include "simulator/run/trials/trial.hpp"
 #include "simulator/scenario/document/yaml.hpp"
@@ -80,8 +82,8 @@ TestSearch judge_search(const ExplorationResult& result, const ExplorationOption
   return search;
 }
 
-/// Runs in the child process.
-TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& options) {
+/// Runs in the child process, whose own standard error is captured. `console` is that of the command.
+TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& options, int console) {
   try {
     ExplorationOptions request = stated_exploration(scenario, {}).value();
     request.jobs = options.jobs;
@@ -92,9 +94,8 @@ TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& optio
     // protocol can have those, and `expect` cannot state them.
     ExplorationOptions checked = request;
     checked.strict = request.strict || options.strict;
-    const auto show_violation = [&scenario](const FirstViolation& violation) {
-      fmt::print(stderr, "{}: {}", scenario.string(), first_violation_text(violation));
-      std::fflush(stderr);
+    const auto show_violation = [&](const FirstViolation& violation) {
+      write_all(console, fmt::format("{}: {}", scenario.string(), first_violation_text(violation)));
     };
     const std::optional<ExplorationResult> result =
         explore(checked, {options.elapsed_s, [](std::uint64_t) {}, show_violation});
@@ -118,8 +119,10 @@ bool asks_for_search(const fs::path& scenario) try {
 }
 
 TestSearch search_as_test(const fs::path& scenario, const SuiteOptions& options) {
-  const auto job = [&] { return to_transferred(run_stated_search(scenario, options)); };
+  const int console = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+  const auto job = [&] { return to_transferred(run_stated_search(scenario, options, console)); };
   const std::optional<JobResult> ended = run_job(job, {.on_interrupt = OnInterrupt::forward});
+  ::close(console);
   if (!ended) return {.failure = "the search was interrupted"};
 
   TestSearch search;

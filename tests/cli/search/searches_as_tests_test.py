@@ -60,7 +60,6 @@ class Findings(SearchTest):
 
     def test_a_violation_is_reported_at_once_and_survives_an_interrupt(self):
         self.write("a.yaml", BROKEN)
-        self.write("b.yaml", SOUND.replace("schedules: 30", "schedules: 1000000"))
         process = subprocess.Popen([PROGRAM, "test", ".", "--jobs=1"], cwd=self.folder, env=clean_environment(), text=True,
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(end, process)
