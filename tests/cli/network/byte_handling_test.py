@@ -93,7 +93,9 @@ class KnownAnswers(ByteHandlingTest):
                                 "auctioneer": {"tasks": [{"operations": "1Gf", "input": "4MB"}]}},
                                {"group": "bidder", "count": 2, "stack": ["bidder"], **bidder}]}
 
-        self.assertAlmostEqual(40 * MS, self.latency(auction(handling_per_mb="10ms")) - self.latency(auction()), delta=MS / 10)
+        # The start of the contract travels for 2 ms of that time.
+        added = self.latency(auction(handling_per_mb="10ms")) - self.latency(auction())
+        self.assertAlmostEqual(4 * 10 * MS - 2 * MS, added, delta=MS / 10)
 
     def test_it_needs_a_duration(self) -> None:
         for value in ("5", "-1ms", "10MB"):
@@ -124,11 +126,13 @@ class DerivedTimers(ByteHandlingTest):
         self.assertLess(self.assert_undisturbed(scenario)["metrics"]["bytes_sent"], 3.1 * 3e6)
 
     def test_an_auction_awards_each_task_once(self) -> None:
-        result = self.assert_undisturbed({"platform": FAST, "agents": [
-            {"group": "buyer", "stack": ["auctioneer"], "workload": {"requests": 1},
-             "auctioneer": {"tasks": [{"operations": "1Gf", "input": "5MB"}]}},
-            {"group": "bidder", "count": 2, "stack": ["bidder"], "handling_per_mb": "1s"}]})
-        self.assertLess(result["metrics"]["bytes_sent"], 1.1 * 5e6)
+        for data, buyer, bidder in (("input", "0s", "1s"), ("result", "1s", "0s")):
+            with self.subTest(data):
+                result = self.assert_undisturbed({"platform": FAST, "agents": [
+                    {"group": "buyer", "stack": ["auctioneer"], "workload": {"requests": 4, "every": "700ms"},
+                     "handling_per_mb": buyer, "auctioneer": {"tasks": [{"operations": "1Gf", data: "5MB"}]}},
+                    {"group": "bidder", "count": 2, "stack": ["bidder"], "bidder": {"capacity": 2}, "handling_per_mb": bidder}]})
+                self.assertLess(result["metrics"]["bytes_sent"], 4.1 * 5e6)
 
     def test_a_hierarchy_suspects_nobody_and_predicts_its_job(self) -> None:
         self.assert_undisturbed({"platform": FAST, "checks": ["tree", "completion", "prediction"], "agents": [

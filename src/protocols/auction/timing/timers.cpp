@@ -12,6 +12,7 @@
 #include "core/text/wording.hpp"
 #include "core/variants.hpp"
 #include "protocols/auction/bidding/default_capacity.hpp"
+#include "protocols/auction/selling/input_link.hpp"
 #include "protocols/auction/timing/task_limits.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
@@ -85,8 +86,8 @@ Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, 
   const AgentsEstimate own = estimate.of(auctioneers);
   const std::uint64_t bidders = path.receivers.count, bytes = bidders * kTypicalCall.bytes;
   const Duration processing = repeated(own.handling_of(bid_size(1).bytes) + own.verify, bidders + kOtherInputs);
-  const Duration cost = std::max({processing, own.transmission(bytes),
-                                  AgentsEstimate{.bandwidth = path.shared.broadcast}.transmission(bytes)});
+  const Duration cost = std::max(
+      {processing, own.transmission(bytes), AgentsEstimate{.bandwidth = path.shared.broadcast}.transmission(bytes)});
 
   Duration longest{};
   for (std::uint64_t auctions = 1; auctions <= kWindowAuctionsMax; auctions *= 2) {
@@ -208,6 +209,23 @@ Duration overlapping_transfers_time(const AuctioneerOptions& options, const Depl
   return time_for(contracts);
 }
 
+/// The longest time for which a message waits while its receiver handles the inputs or results of tasks.
+Duration wait_behind_data(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path) {
+  if (path.senders.handling_per_mb + path.receivers.handling_per_mb == Duration()) return {};
+
+  std::uint64_t input_bytes = 0, result_bytes = 0;
+  for (const TaskOptions& task : options.tasks) {
+    input_bytes = std::max(input_bytes, task.input.bytes);
+    result_bytes = std::max(result_bytes, task.result.bytes);
+  }
+
+  const TaskLimits limits(options, deployment);
+  const std::uint64_t offered = path.senders.requests > 0 ? path.senders.requests * options.lot : limits.capacity();
+  return std::max(
+      time_for_bytes(input_handling_per_mb(options, deployment, limits), input_bytes),
+      repeated(time_for_bytes(path.senders.handling_per_mb, result_bytes), std::min(offered, limits.capacity())));
+}
+
 /// A transfer may share its link with those of other contracts. Its bidder also sends a cut result again, for
 /// which the timeout leaves some time. A result is worth waiting for as long as it would take to compute it again.
 void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
@@ -227,8 +245,10 @@ void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, 
   }
 
   if (bytes == 0) return;
-  derivation.at_least("data_within", options.data_within, 2 * path.broadcast({.bytes = bytes}, options.lot),
-                      path.message({.bytes = bytes}), "the data of the largest task take that long");
+  const Duration lot =
+      std::max(path.broadcast({.bytes = bytes}, options.lot), wait_behind_data(options, deployment, path));
+  derivation.at_least("data_within", options.data_within, 2 * lot, path.message({.bytes = bytes}),
+                      "the data of the largest task take that long");
 }
 
 /// A bid reserves capacity until the auction is awarded, so a long window can make all bidders decline the next call.
@@ -271,7 +291,8 @@ void report_thinking(const AuctioneerOptions& options, const Deployment& deploym
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AuctioneerOptions plain = options;
   const PathEstimate path = path_to_bidders(options, deployment);
-  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path);
+  const Duration queue =
+      offered_queue(deployment.estimate, deployment.group.agents, path) + wait_behind_data(options, deployment, path);
   derive_bidding(options, path, queue, longest_thinking(options, deployment.estimate), derivation);
   derive_contracts(options, deployment, path, queue, derivation);
   derive_transfers(options, deployment, path, derivation);
