@@ -40,6 +40,7 @@
 #include "protocols/consensus/client/request_load.hpp"
 #include "protocols/consensus/client/settings.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "words/consensus/bundle_issued.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/refusals.hpp"
 #include "words/consensus/request_queued.hpp"
@@ -184,6 +185,9 @@ class ConsensusClient final : public Protocol {
                                                                     .subject = wanted.subject,
                                                                     .transactions = transactions});
     sessions_.issue(request.attempt.session, message, message->number, false, view.now);
+    if (bundles_)
+      out.emit(BundleIssued{
+          .request = wanted.number, .transactions = transactions.value_or(1), .operation_bytes = wanted.payload_bytes});
     out.emit(RequestIssued{.request = wanted.number, .digest = message->digest(), .read_only = read_only});
     send_first(view, request, out);
   }

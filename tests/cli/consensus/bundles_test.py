@@ -112,7 +112,7 @@ class Results(BundleTest):
                 result = self.simulate(cluster("pbft", {"bundle": bundle}, self.STEADY))
                 waits = result["work_timing"]["transactions"]["waits"]
                 self.assertEqual({part: mean, "travel": 50}, {key: ns // MS for key, ns in waits["mean_ns"].items() if ns >= MS})
-                self.assertIn("bundle.wait" if part == "timer" else "its bundle to be sent", json.dumps(waits))
+                self.assertIn("bundle.wait" if part == "timer" else "its bundle to be sealed", json.dumps(waits))
 
     def test_outstanding_counts_bundles(self):
         # Each bundle takes 50 ms, and the last one fills after 100 ms.
@@ -141,12 +141,12 @@ class Faults(BundleTest):
                 self.assertEqual(1, result["performance"]["completed_share"])
 
     def test_a_restart_loses_the_open_transactions_only_with_the_memory(self):
-        for state, failed in (("kept", 0), ("lost", 10)):
+        for state, failed in (("kept", 0), ("lost", 5)):
             with self.subTest(state):
-                down = {"behaviour": "crash_recover", "agents": "client", "at": "150ms", "until": "300ms", "state": state}
-                result = self.simulate(cluster("pbft", {"bundle": {}}, {"every": "1ms", "requests": 10}, faults=[down]),
-                                       "--set", "checks=[agreement]", "--set", "promised_checks=false")
-                self.assertEqual((failed, 10 - failed), (result["performance"]["failed"], result["performance"]["completed"]))
+                down = {"behaviour": "crash_recover", "agents": "client", "at": "180ms", "until": "300ms", "state": state}
+                content = cluster("pbft", {"bundle": {"bytes": "1kB"}}, {"every": "1ms", "requests": 15}, faults=[down])
+                result = self.simulate(content)
+                self.assertEqual((failed, 15 - failed), (result["performance"]["failed"], result["performance"]["completed"]))
 
 
 class Advice(BundleTest):
@@ -154,8 +154,8 @@ class Advice(BundleTest):
         for client, workload, problem in (({"read_only": "10%"}, {}, "sends no reads"),
                                           ({"proposals": [{"name": "a"}]}, {}, "sends no `proposals`"),
                                           ({"closed_loop": True}, {}, "remove `closed_loop`"),
-                                          ({}, {"every": "1us"}, "give the workload a `rate`"),
-                                          ({"bundle": {"bytes": "0B"}}, {}, "`bytes`")):
+                                          ({"outstanding": 2}, {"every": "1us"}, "give the workload a `rate`"),
+                                          ({"bundle": {"bytes": "0B"}}, {}, "expected 1B to")):
             with self.subTest(problem):
                 file = self.file(cluster("pbft", {"bundle": {}, **client}, {"requests": 5, **workload}))
                 self.assertIn(problem, self.expect(USAGE, self.conclave("validate", file)).stderr)

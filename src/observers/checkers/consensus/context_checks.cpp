@@ -19,6 +19,7 @@
 #include "core/work/unpaced_workload.hpp"
 #include "observers/checkers/consensus/safety_scope.hpp"
 #include "observers/ledgers/consensus/short_digest.hpp"
+#include "words/consensus/bundle_issued.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/proposing_clients.hpp"
@@ -40,12 +41,15 @@ class RequestJudge {
 
   explicit RequestJudge(const RunFacts& facts) : facts_(facts), clients_(facts.roster, facts.estimate) {}
 
-  static bool reads_record(const RecordType& kind) { return is_kind_among<ProposalAttached, RequestIssued>(kind); }
+  static bool reads_record(const RecordType& kind) {
+    return is_kind_among<ProposalAttached, BundleIssued, RequestIssued>(kind);
+  }
 
   /// Returns a judgement if the event issues a request of known content to replicas that have a context.
   std::optional<Judgement> observe(const Event& event) {
     if (const auto* attached = event.record->as<ProposalAttached>())
       attached_bytes_[event.agent] = attached->operation_bytes;
+    if (const auto* bundle = event.record->as<BundleIssued>()) attached_bytes_[event.agent] = bundle->operation_bytes;
 
     const auto* issued = event.record->as<RequestIssued>();
     const ProposingClients::ClientGroup* group = issued ? clients_.find(event.agent) : nullptr;
@@ -53,8 +57,9 @@ class RequestJudge {
     if (!context) return std::nullopt;
 
     const NamedProposal* proposal = group->proposals.empty() ? nullptr : &group->proposals.of_request(issued->request);
+    const auto stated = attached_bytes_.find(event.agent);
     const std::optional<std::uint32_t> bytes =
-        proposal ? attached_bytes_[event.agent] : scheduled_bytes(event.agent, issued->request);
+        stated != attached_bytes_.end() ? stated->second : scheduled_bytes(event.agent, issued->request);
     if (!bytes) return std::nullopt;
 
     const RequestFacts request{event.agent, issued->request, *bytes, proposal ? &proposal->digest : nullptr};
@@ -91,7 +96,7 @@ class RequestJudge {
   const ProposingClients clients_;
   /// The key is the first replica of a group.
   std::map<AgentId, std::shared_ptr<const DataContext>> contexts_;
-  /// The size of each client's latest request with a proposal.
+  /// The size of each client's latest request, if its requests are proposals or bundles.
   std::map<AgentId, std::uint32_t> attached_bytes_;
 };
 

@@ -13,6 +13,7 @@ const bool registered = add_phrases({
     {"broadcast_refused", "rejects broadcast {number} of {@origin}: {reason}"},
     {"broadcast_started", "begins broadcast {number}"},
     {"batch_limit_changed", "finds that batches of up to {bytes} bytes suit its transport"},
+    {"bundle_issued", "packs {transactions} of its transactions into request {request}"},
     {"bundle_stored", "stores bundle {request} of {@author}"},
     {"certified", "has seen a quorum for {digest} ({phase}, slot {sequence}, view {view})"},
     {"change_decided", "decides stage {stage} of the members in slot {sequence}"},

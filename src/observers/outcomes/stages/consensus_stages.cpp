@@ -5,10 +5,12 @@
 // A transaction has the stages of its bundle, which is the first request of its owner with at least its number.
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "core/work_events.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/served_work.hpp"
 #include "observers/ledgers/work_stages.hpp"
@@ -30,7 +32,7 @@ class RequestStages final : public StageTracker {
 
   bool reads_record(const RecordType& type) const override {
     return is_kind_among<RequestIssued, ViewEntered, Proposed, Decided, Executed, RequestCompleted>(type) ||
-           (!bundled_kinds_.empty() && is_kind_among<RequestQueued>(type));
+           (!bundled_kinds_.empty() && is_kind_among<RequestQueued, WorkUnitStarted>(type));
   }
 
   void observe(const Event& event) override {
@@ -41,7 +43,9 @@ class RequestStages final : public StageTracker {
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
       requests_.try_emplace({event.agent, issued->request}, Progress{event});
     } else if (const auto* queued = event.record->as<RequestQueued>()) {
-      queued_at_.try_emplace({event.agent, queued->request}, event.time);
+      queued_.try_emplace({event.agent, queued->request}, event);
+    } else if (const auto* started = event.record->as<WorkUnitStarted>()) {
+      if (bundled_kinds_.contains(started->kind)) on_started(event, started->number);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       ends_.add(event, event.agent, completed->request);
     } else if (const auto* proposed = event.record->as<Proposed>()) {
@@ -77,14 +81,13 @@ class RequestStages final : public StageTracker {
       stages.push_back({slot.proposed, after_proposal_});
     }
 
+    if (is_bundled && is_known) return list_bundle(unit, known->first.second, request, after_issue, stages);
+
     // The step of an offer has no parent, so a request that is issued in another step has stood in the client's queue.
-    const bool has_queued = issued.time > unit.offered && (is_bundled || steps.parent_of(issued));
-    const auto queued = is_bundled && is_known ? queued_at_.find(known->first) : queued_at_.end();
-    const std::string_view after_offer = is_bundled ? kBundleWait : before_issue_;
+    const bool has_queued = issued.time > unit.offered && steps.parent_of(issued);
     const auto add_before_proposal = [&](const EventPlace& began, UnitStage::Role role) {
       if (has_queued) stages.push_back(milestone_at(issued.time, after_issue));
-      if (queued != queued_at_.end()) stages.push_back(milestone_at(queued->second, before_issue_));
-      stages.push_back({began, has_queued ? after_offer : after_issue, role});
+      stages.push_back({began, has_queued ? before_issue_ : after_issue, role});
     };
     if (slot.view.agent != kNobody) add_before_proposal(slot.view, UnitStage::Role::condition);
     add_before_proposal({}, UnitStage::Role::wait);
@@ -102,8 +105,6 @@ class RequestStages final : public StageTracker {
   }
 
  private:
-  static constexpr std::string_view kBundleWait = "its bundle to be sent";
-
   struct Leadership {
     Time since;
     AgentId leader;
@@ -126,6 +127,30 @@ class RequestStages final : public StageTracker {
   Replica& replica(AgentId agent) {
     if (replicas_.size() <= index(agent)) replicas_.resize(index(agent) + std::size_t{1});
     return replicas_[index(agent)];
+  }
+
+  /// The transactions of a bundle start in consecutive events, so the first one stands for all.
+  void on_started(const Event& event, std::uint64_t number) {
+    const EventPlace previous = std::exchange(last_started_, EventPlace(event));
+    if (previous.agent != event.agent || previous.number + 1 != event.number)
+      sealed_.try_emplace({event.agent, number}, event);
+  }
+
+  /// Appends a transaction's stages before the proposal. Each begins with a step of the owner, because the path would
+  /// otherwise take the bundle's messages for those of the transaction that has begun or filled it.
+  void list_bundle(const StagedUnit& unit, std::uint64_t bundle, const Progress& request, std::string_view after_issue,
+                   std::vector<UnitStage>& stages) const {
+    const EventPlace& view = request.slot.view;
+    if (view.agent != kNobody && view.time > request.issued.time)
+      stages.push_back({view, after_issue, UnitStage::Role::condition});
+    stages.push_back({request.issued, after_issue});
+
+    if (const auto queued = queued_.find({unit.owner, bundle}); queued != queued_.end())
+      stages.push_back({queued->second, before_issue_});
+    const auto later = sealed_.upper_bound({unit.owner, unit.number});
+    if (later != sealed_.begin() && std::prev(later)->first.first == unit.owner)
+      stages.push_back({std::prev(later)->second, "receipts for its bundle"});
+    stages.push_back({{}, "its bundle to be sealed"});
   }
 
   void on_decided(const Decided& decided, Time time) {
@@ -160,7 +185,11 @@ class RequestStages final : public StageTracker {
   std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
   std::map<std::pair<AgentId, std::uint64_t>, Progress> requests_;
   std::set<std::string_view> bundled_kinds_;
-  std::map<std::pair<AgentId, std::uint64_t>, Time> queued_at_;  ///< It has the bundles that waited for a session.
+  /// The bundles that have waited for a session.
+  std::map<std::pair<AgentId, std::uint64_t>, EventPlace> queued_;
+  /// The key is the owner and the first transaction of a bundle.
+  std::map<std::pair<AgentId, std::uint64_t>, EventPlace> sealed_;
+  EventPlace last_started_;
   std::pair<std::uint64_t, Digest> last_decided_;
   std::pair<AgentId, std::uint64_t> last_executed_{kNobody, 0};
   WorkEnds ends_;
