@@ -31,7 +31,7 @@ class Bounds(ConsensusTest):
         self.assertLess(calm, self.bound_s(group("pbft", 40, crash("0..3"), LIGHT_LOSS)))
 
     def test_a_stable_leader_gets_room_for_one_view_change(self):
-        content = group("pbft", 7, LIGHT_LOSS)
+        content = group("pbft", 7, {"link": "loss", "probability": "5%"})
         content["agents"][0]["pbft"] = {"view_timeout": "12s"}
         self.assertEqual(60, self.bound_s(content))
 
@@ -60,7 +60,7 @@ class End(ConsensusTest):
     def ends_early(self, content):
         """Runs a scenario whose requests fail, and would be due only after a minute."""
         content["checks"] = [{"progress": {"within": "60s"}}, *content.get("checks", [])]
-        result = self.stall(content)
+        result = self.simulate(content, CHECK_FAILED)
         detail = next(check["detail"] for check in result["checks"] if check["name"] == "progress")
         self.assertEqual(result["sim_time_s"] < 30, "no quorum can return" in detail, detail)
         return result["sim_time_s"] < 30

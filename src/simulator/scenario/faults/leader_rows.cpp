@@ -81,7 +81,7 @@ class FaultyLeaders {
   /// True if the group replaces only faulty leaders. A few lost or late messages do not end a view, because they are
   /// repeated several times within its timeout.
   bool keeps_honest_leader(const Scenario& scenario) const {
-    constexpr double kHarmlessProbabilityMost = 0.05;
+    constexpr double kHarmlessProbabilityMost = Probability::of(0.05).value();
     const auto is_harmless = [](const LinkFault& fault) {
       return fault.probability.value() <= kHarmlessProbabilityMost;
     };
