@@ -105,8 +105,8 @@ class Faults(MempoolTest):
         self.assertLess(copies_per_bundle(result), 3 + 2 + 0.5)
 
     def test_one_faulty_client_of_four_stops_no_other(self):
-        for fault in ({"behaviour": "crash"}, {"behaviour": "silent"}, {"behaviour": "twins"}, {"behaviour": "equivocate"},
-                      {"behaviour": "forge_signature"}, {"behaviour": "corrupt_bytes"},
+        for fault in ({"behaviour": "crash", "at": "450ms"}, {"behaviour": "silent"}, {"behaviour": "twins"},
+                      {"behaviour": "equivocate"}, {"behaviour": "forge_signature"}, {"behaviour": "corrupt_bytes"},
                       {"behaviour": "crash_recover", "state": "lost", "at": "450ms", "lasts": "200ms"}):
             with self.subTest(fault):
                 faults = [{**fault, "agents": "client[3]"}, {"link": "loss", "probability": "5%"}]

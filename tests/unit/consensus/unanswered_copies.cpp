@@ -30,6 +30,7 @@ TEST_CASE("mempool: a copy waits as long as its member answers earlier ones") {
   copies.drop_oldest();
   CHECK(!copies.is_oldest_lost());
   CHECK(copies.due(kCopyRetry, kCopyProbeWait) == copy_time(35));
+  CHECK(copies.latency() == std::chrono::seconds(14));
 }
 
 TEST_CASE("mempool: a copy is lost if its member answers a later one") {

@@ -106,7 +106,7 @@ Time Mempool::repeat_overdue(const View& view, std::uint32_t rank, Outbox& out) 
   const AgentId member = members_[rank];
 
   while (const OwnBundle* bundle = oldest_awaited(rank)) {
-    const Time due = copies.due(pacing_.period(), probe_wait(copies.probes(), bundle->content.body.bytes));
+    const Time due = copies.due(pacing_.period(), probe_wait(copies, bundle->content.body.bytes));
     if (due > view.now) return due;
     if (pacing_.queued(view, member, copies.last_sent())) return view.now + pacing_.period();
 
@@ -119,10 +119,12 @@ Time Mempool::repeat_overdue(const View& view, std::uint32_t rank, Outbox& out) 
 }
 
 /// Probes back off like the retries of a large request, and until those to all members leave the link mostly free.
-Duration Mempool::probe_wait(std::uint64_t probes, std::uint64_t bytes) const {
+Duration Mempool::probe_wait(const UnansweredCopies& copies, std::uint64_t bytes) const {
   constexpr std::uint64_t kPeriodsMost = 8;
-  const std::uint64_t periods = pacing_.fits_packet(bytes) ? 1 : std::min(probes / 2, kPeriodsMost);
-  return std::max(repeated(pacing_.period(), periods), pacing_.backoff(probes, bytes * members_.count));
+  const std::uint64_t periods = pacing_.fits_packet(bytes) ? 1 : std::min(copies.probes() / 2, kPeriodsMost);
+  const Duration for_queue = pacing_.paced() ? repeated(copies.latency(), 2) : Duration::zero();
+  return std::max(
+      {repeated(pacing_.period(), periods), pacing_.backoff(copies.probes(), bytes * members_.count), for_queue});
 }
 
 void Mempool::wake_by(const View& view, Time due, Outbox& out) {

@@ -69,7 +69,7 @@ class Mempool {
   const OwnBundle* oldest_awaited(std::uint32_t rank);
   /// Repeats the member's copies that are due. Returns the time of the next one; kNever if there is none.
   Time repeat_overdue(const View& view, std::uint32_t rank, Outbox& out);
-  Duration probe_wait(std::uint64_t probes, std::uint64_t bytes) const;
+  Duration probe_wait(const UnansweredCopies& copies, std::uint64_t bytes) const;
   void wake_by(const View& view, Time due, Outbox& out);
 
   const AgentRange members_;

@@ -2,7 +2,7 @@
 //
 // As for requests (retry_policy.hpp), a timeout cannot tell a queued copy from a lost one. So a copy counts as lost
 // only if the member has answered a later one. While the member answers nothing, a single copy is repeated as a probe.
-// An overload therefore causes no retries, and an outage causes one in each period.
+// An overload therefore causes hardly any retries, and an outage causes one in each period.
 #pragma once
 
 #include <algorithm>
@@ -29,6 +29,8 @@ class UnansweredCopies {
   Time last_sent() const { return std::max(oldest().sent_at, probed_at_); }
   /// The probes since the member's last answer.
   std::uint64_t probes() const { return probes_; }
+  /// The time that its last answer has taken. A slow answer shows a queue, in which the next copy will wait too.
+  Duration latency() const { return latency_; }
   /// Returns the time at which the oldest copy must be repeated: `retry` after it was sent if it is lost, and otherwise
   /// when the member has been silent for `probe_wait`.
   Time due(Duration retry, Duration probe_wait) const {
@@ -53,7 +55,9 @@ class UnansweredCopies {
   }
   /// A member cannot claim a copy from the future, which would make all later ones count as lost.
   void note_answer(Time copy_sent_at, Time now) {
-    latest_answered_ = std::max(latest_answered_, std::min(copy_sent_at, now));
+    const Time sent_at = std::clamp(copy_sent_at, kStartOfRun, now);
+    latest_answered_ = std::max(latest_answered_, sent_at);
+    latency_ = now - sent_at;
     heard_at_ = now;
     probes_ = 0;
   }
@@ -63,6 +67,7 @@ class UnansweredCopies {
   Time latest_answered_{};  ///< The time at which the youngest of the answered copies was sent.
   Time heard_at_{};
   Time probed_at_{};
+  Duration latency_{};
   std::uint64_t probes_ = 0;
 };
 
