@@ -24,8 +24,14 @@ class Outages(CliTest):
             with self.subTest(name):
                 result = self.simulate({"star": {"hosts": 3, "latency": "250us", "bandwidth": "100Mbps"}}, [group], faults=faults,
                                        stop_at="200s", checks=["common_order"])
-                self.assertLess(result["work_timing"]["messages"]["latency_ns"]["max"], 4e9 if name == "loss" else 25e9)
-                self.assertLess(result["metrics"]["bytes_sent"], 1.1 * PAYLOAD * result["work"]["messages"]["completed"])
+
+                # A member without state also fetches all that the group had sent before its crash, at 30 messages per second.
+                replayed = [30 * at for at in (8, 48, 88)] if name == "lost" else [0]
+                replay_ns = max(replayed) * PAYLOAD * 8 / 100e6 * 1e9
+                self.assertLess(result["work_timing"]["messages"]["latency_ns"]["max"],
+                                4e9 if name == "loss" else 25e9 + replay_ns)
+                self.assertLess(result["metrics"]["bytes_sent"],
+                                1.1 * PAYLOAD * (result["work"]["messages"]["completed"] + sum(replayed)))
 
     def test_the_leader_loses_its_state_while_another_member_is_rejoining(self):
         group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
