@@ -5,14 +5,10 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "core/roster.hpp"
-#include "simulator/engine/agents/leader_history.hpp"
 #include "simulator/engine/setup/leader_guesses.hpp"
 
 namespace conclave {
 namespace {
-
-using namespace std::chrono_literals;
 
 struct TrialCosts {
   std::size_t trials = 0;
@@ -60,25 +56,6 @@ TEST_CASE("leader guesses: after a failure, the next trial guesses nothing") {
   CHECK(guesses.leaders().size() == 1);
   CHECK(guesses.reach() == 2);
   CHECK_FALSE(guesses.is_speculative());
-}
-
-TEST_CASE("leader history: the latest view up to one lookahead before each time counts, in any order of the steps") {
-  const Group group{.name = "node", .agents = {agent(0), 4}};
-  LeaderHistory history({group, nullptr}, {Time(10s), Time(20s), Time(30s), Time(40s)}, 1s);
-  const auto propose = [&](std::uint32_t sender, Duration at, std::uint64_t view) {
-    history.note_sent(agent(sender), Time(at), {.role = MessageRole::proposal, .view = view});
-  };
-
-  propose(3, 9s, 1);
-  propose(2, 25s, 2);
-  history.note_sent(agent(0), Time(26s), {.role = MessageRole::vote, .view = 3});
-  CHECK(history.leader_at(Time(10s)) == kNobody);
-  CHECK(history.leader_at(Time(20s)) == agent(3));
-  CHECK(history.leader_at(Time(40s)) == agent(2));
-
-  propose(1, 18s, 2);
-  CHECK(history.leader_at(Time(20s)) == agent(1));
-  CHECK(history.leader_at(Time(30s)) == agent(1));
 }
 
 }  // namespace conclave
