@@ -226,6 +226,13 @@ class Saturation(LedgerTest):
             with self.subTest(name):
                 self.assertIsNone(self.timing(senders({"every": "10ms", "duration": "10s"}, faults=[fault]))["saturated"])
 
+    def test_an_outage_with_a_slow_recovery_is_no_overload(self):
+        """The sink works at 60% of its capacity, and the pause lasts until after the last offer."""
+        pause = {"behaviour": "pause", "agents": "sink", "from": "4s", "until": "11s"}
+        scenario = senders({"every": "10ms", "duration": "10s"}, faults=[pause])
+        scenario["agents"][1]["handling"] = "6ms"
+        self.assertIsNone(self.timing(scenario)["saturated"])
+
     def test_an_overload_that_a_few_large_batches_serve_is_saturation(self):
         """From 3 s to 9 s, 121 of 600 requests end. All others end together, so the last ones wait least."""
         self.write("server.py", BATCHES)

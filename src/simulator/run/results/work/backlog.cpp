@@ -87,6 +87,12 @@ double backlog_gain(std::span<const BacklogStep> steps) {
   return gain;
 }
 
+double offered_in(std::span<const BacklogStep> steps) {
+  double offered = 0;
+  for (const BacklogStep& step : steps) offered += step.offered;
+  return offered;
+}
+
 /// By least squares, how much the rate of endings rose over the steps, in units per their whole time. That is twice the
 /// number of endings if the rate rose evenly from zero.
 double rise_of_endings(std::span<const BacklogStep> steps) {
@@ -135,26 +141,6 @@ std::optional<double> cleared_backlog(std::span<const BacklogStep> steps) {
   return cleared;
 }
 
-/// The growth of the backlog per second; 0 unless it shows an overload.
-double overload_per_s(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, TimeWindow offers) {
-  const Duration length = offers.until - offers.from;
-  const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
-
-  // Repeated stalls can make the means rise, but the system catches up between them. An overload that begins after
-  // that must exceed the backlog that was cleared.
-  const std::optional<double> cleared = cleared_backlog(steps);
-  const double whole = cleared ? 0 : steady_rise(steps);
-  const double late_rise = steady_rise(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
-  if (whole == 0 && second_half == 0) return 0;
-
-  // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
-  const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
-  const bool overloaded = later_units_took_longer(steps) ||
-                          (whole > 0 && ended_at_capacity(account, end, steps, length, offers.until)) ||
-                          (began_late && ended_at_capacity(account, end, second, length / 2, offers.until));
-  return overloaded ? rise_per_s(whole > 0 ? whole : 2 * second_half, length) : 0;
-}
-
 /// The longest sequence of steps in which no unit ended.
 std::span<const BacklogStep> longest_gap(std::span<const BacklogStep> steps) {
   std::size_t start = 0, longest = 0, length = 0;
@@ -165,6 +151,36 @@ std::span<const BacklogStep> longest_gap(std::span<const BacklogStep> steps) {
     start = i + 1 - length;
   }
   return steps.subspan(start, longest);
+}
+
+/// True if service kept up until it paused, and the backlog then grew by little more than the offers of that pause.
+bool is_explained_by_outage(std::span<const BacklogStep> steps) {
+  constexpr double kOtherShareMost = 0.2;
+  const std::span<const BacklogStep> gap = longest_gap(steps);
+  if (gap.data() == steps.data()) return false;
+
+  const double missed = offered_in(gap), before = gap.back().backlog - missed;
+  return std::max(before, steps.back().backlog - missed) < kOtherShareMost * missed;
+}
+
+/// The growth of the backlog per second; 0 unless it shows an overload.
+double overload_per_s(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, TimeWindow offers) {
+  const Duration length = offers.until - offers.from;
+  const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
+
+  // Repeated stalls can make the means rise, but the system catches up between them. An overload that begins after
+  // that must exceed the backlog that was cleared.
+  const std::optional<double> cleared = cleared_backlog(steps);
+  const double whole = cleared ? 0 : steady_rise(steps);
+  const double late_rise = steady_rise(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
+  if ((whole == 0 && second_half == 0) || is_explained_by_outage(steps)) return 0;
+
+  // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
+  const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
+  const bool overloaded = later_units_took_longer(steps) ||
+                          (whole > 0 && ended_at_capacity(account, end, steps, length, offers.until)) ||
+                          (began_late && ended_at_capacity(account, end, second, length / 2, offers.until));
+  return overloaded ? rise_per_s(whole > 0 ? whole : 2 * second_half, length) : 0;
 }
 
 Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers) {
@@ -248,12 +264,6 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
 
 /// Units that end at less than this share of the offered rate do not keep up with it.
 constexpr double kKeptUpShareLeast = 0.9;
-
-double offered_in(std::span<const BacklogStep> steps) {
-  double offered = 0;
-  for (const BacklogStep& step : steps) offered += step.offered;
-  return offered;
-}
 
 /// True if far fewer units ended than were offered, in all steps or in the later ones. The limit for all steps is
 /// wider, because a sound system ends none during its first latency.
