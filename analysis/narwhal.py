@@ -3,8 +3,8 @@
 
     narwhal.py --program build/conclave
 
-It runs analysis/published/narwhal_hotstuff.yaml for each row of narwhal.csv in that folder. A row has the medians of the end-to-end
-results in the file at its address.
+It runs analysis/published/narwhal_hotstuff.yaml for the lowest and the highest load of each system and size in narwhal.csv of that
+folder, or with --all for every row. A row has the medians of the end-to-end results in the file at its address.
 """
 
 import argparse
@@ -16,10 +16,12 @@ import sys
 from typing import NamedTuple
 
 FOLDER = pathlib.Path(__file__).resolve().parent / "published"
-# The three-chain code has no timer for its bundles here, and its cost per byte is fitted to the knee of 20 replicas.
+# The three-chain code is modelled with full bundles, the default send buffer, and a fitted cost per byte of its own.
 SETTINGS = {"narwhal_hotstuff": [],
             "three_chain": ["agents.client.consensus_client.bundle.wait=1h", "agents.client.handling_per_mb=33700us",
                             "network={transport: tcp}"]}
+# A run that completes less than this share of its load has a backlog, so its latency depends on its length.
+KEEPING_UP_SHARE = 0.97
 
 
 class Point(NamedTuple):
@@ -48,21 +50,31 @@ def simulate(program: str, point: Point) -> Performance:
         sys.exit(result.stdout + result.stderr)
 
     performance = json.loads(result.stdout)["performance"]
-    return Performance(performance["completed_per_s"], performance["latency_ns"]["mean"] / 1e6)
+    # In a heavy overload, no transaction of the measured period completes.
+    return Performance(performance["completed_per_s"], (performance["latency_ns"]["mean"] or 0) / 1e6)
+
+
+def table_row(point: Point, measured: Performance, simulated: Performance) -> str:
+    rate, latency = (f"{ours:,.0f} ({round(100 * (ours / theirs - 1)):+d}%)" for ours, theirs in zip(simulated, measured))
+    if simulated.per_s < KEEPING_UP_SHARE * point.offered_per_s:
+        latency = "overloaded"
+    return (f"| {point.series} | {point.replicas} | {point.offered_per_s:,} | {measured.per_s:,} | {rate} | "
+            f"{measured.latency_ms:,} | {latency} |")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--program", default="conclave")
-    program = parser.parse_args().program
+    parser.add_argument("--all", action="store_true")
+    arguments = parser.parse_args()
 
-    print("| system | n | offered per second | measured: per second, ms | simulated | throughput | latency |")
+    print("| system | n | offered per second | measured per second | simulated per second | measured, ms | simulated, ms |")
     print("|---|--:|--:|--:|--:|--:|--:|")
-    for point, measured in measurements().items():
-        simulated = simulate(program, point)
-        pairs = [f"{each.per_s:,.0f}; {each.latency_ms:,.0f}" for each in (measured, simulated)]
-        differences = [f"{round(100 * (ours / theirs - 1)):+d}%" for ours, theirs in zip(simulated, measured)]
-        print(f"| {point.series} | {point.replicas} | {point.offered_per_s:,} | {' | '.join(pairs + differences)} |")
+    published = measurements()
+    for point, measured in published.items():
+        loads = [other.offered_per_s for other in published if (other.series, other.replicas) == (point.series, point.replicas)]
+        if arguments.all or point.offered_per_s in (min(loads), max(loads)):
+            print(table_row(point, measured, simulate(arguments.program, point)), flush=True)
 
 
 if __name__ == "__main__":
