@@ -175,11 +175,13 @@ class Comparisons(EvidenceTest):
 class StoppedService(EvidenceTest):
     def test_one_open_request_shows_a_stop_after_a_fault(self):
         agents = group("replica", "pbft", count=4), group("client", "consensus_client", workload={"requests": 14, "every": "2s"})
-        for fault, state in (({"behaviour": "crash", "agents": "replica[0..1]"}, "vacuous"),
-                             ({"link": "partition", "between": ["replica", "client"]}, "vacuous"),
-                             ({"link": "slow", "by": "700ms"}, "holds")):
+        # Slow links have stopped nothing, but the run does not show that the system serves with them either.
+        for fault, has_stopped in (({"behaviour": "crash", "agents": "replica[0..1]"}, True),
+                                   ({"link": "partition", "between": ["replica", "client"]}, True),
+                                   ({"link": "slow", "by": "700ms"}, False)):
             check = self.check("progress", scenario("progress", *agents, faults=[{**fault, "at": "25s"}], stop_at="28s"))
-            self.assertEqual((state, 1), (check["state"], check["cases"]["undecided"]), fault)
+            self.assertEqual(("vacuous", 1, has_stopped),
+                             (check["state"], check["cases"]["undecided"], "since_ns" in check["values"]), fault)
 
     def test_operations_that_only_time_out_any_more(self):
         self.write("histories.py", HISTORIES)
@@ -245,7 +247,7 @@ class Restarts(EvidenceTest):
         for layer in ("exactly_once", "fifo"):
             report = self.stream("conservation", {}, {}, [{"link": "loss", "probability": "100%", **window}], [layer],
                                  stop_at="706ms")
-            self.assertEqual(("holds", 20), (report["checks"][0]["state"], report["checks"][0]["cases"]["undecided"]))
+            self.assertEqual((0, 20), (report["checks"][0]["cases"]["violated"], report["checks"][0]["cases"]["undecided"]))
 
     def test_complete_excuses_only_an_end_that_is_gone_or_has_lost_its_state(self):
         impatient = {**DURABLE, "exactly_once": {"durable": True, "deadline": "500ms"}}
