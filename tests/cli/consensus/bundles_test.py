@@ -121,6 +121,13 @@ class Results(BundleTest):
         self.assertEqual(9 + 10 * 50 - 90, result["performance"]["latency_ns"]["max"] // MS)
         self.assertIn("its turn in the client", json.dumps(result["work_timing"]["transactions"]["waits"]))
 
+    def test_an_overload_has_one_bottleneck_for_bundles_and_transactions(self):
+        content = cluster("hotstuff", {"bundle": {"bytes": "10kB"}}, {"rate": "1100/s", "duration": "15s", "payload": "512B"},
+                          platform={"star": {"latency": "5ms", "bandwidth": "10Mbps"}})
+        content["agents"][1]["count"] = 8
+        notes = [each["text"] for each in self.simulate(content)["advisories"] if each["kind"] == "saturated"]
+        self.assertEqual([True, True], ["the uplink of each leader" in text for text in notes])
+
     def test_the_derived_bound_allows_for_a_long_wait(self):
         result = self.simulate(cluster("pbft", {"bundle": {"wait": "1min"}}, {"requests": 3, "every": "1ms"}))
         self.assertEqual(3, result["performance"]["completed"])

@@ -83,12 +83,24 @@ std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& acc
       period.until <= period.from)
     return std::nullopt;
 
-  std::map<AgentId, std::uint64_t> completed;
-  account.each(end, [&](const WorkUnit& unit) { completed[unit.owner] += unit.state == WorkState::completed; });
+  std::map<AgentId, WorkCount> counts;
+  account.each(end, [&](const WorkUnit& unit) {
+    WorkCount& count = counts[unit.owner];
+    count.offered++;
+    count.completed += unit.state == WorkState::completed;
+  });
+
   std::uint64_t payload_bytes = 0;
-  for (const auto& [owner, count] : completed)
-    if (const OfferedLoad* load = owner == kNobody ? nullptr : facts_.estimate.load(owner))
-      payload_bytes += count * (load->mean_payload_bytes() + kSignatureBytes);
+  for (const auto& [owner, count] : counts) {
+    const OfferedLoad* load = owner == kNobody ? nullptr : facts_.estimate.load(owner);
+    if (!load) continue;
+
+    // A client's bundles share the bytes of all its transactions.
+    std::uint64_t bytes = load->mean_payload_bytes();
+    if (kind == kRequestsWork && bundles_its_work(facts_.roster.group_of(owner)))
+      bytes = bytes * facts_.estimate.offers(owner).before(end) / count.offered;
+    payload_bytes += count.completed * (bytes + kSignatureBytes);
+  }
 
   for (const Group& group : facts_.roster.groups()) {
     const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
