@@ -101,6 +101,11 @@ class LostUnitWaits {
     std::ranges::sort(waits_, {}, &Wait::turn);
     if (2 * lost > left) waits_.back().until = std::max(extremes.last_offer, last_completion_);
     end_when_overtaken(account);
+
+    // In an overload most waits end together. The last of them answers for all, which shortens each search.
+    const auto first_kept = std::unique(waits_.rbegin(), waits_.rend(),
+                                        [](const Wait& one, const Wait& other) { return one.until == other.until; });
+    waits_.erase(waits_.begin(), first_kept.base());
   }
 
   /// Returns until when a unit of the account counts as waiting.
