@@ -112,7 +112,7 @@ class Results(BundleTest):
                 result = self.simulate(cluster("pbft", {"bundle": bundle}, self.STEADY))
                 waits = result["work_timing"]["transactions"]["waits"]
                 self.assertEqual({part: mean, "travel": 50}, {key: ns // MS for key, ns in waits["mean_ns"].items() if ns >= MS})
-                self.assertIn("bundle.wait" if part == "timer" else "its bundle to be sent", json.dumps(waits))
+                self.assertIn("bundle.wait" if part == "timer" else "its bundle to be sealed", json.dumps(waits))
 
     def test_outstanding_counts_bundles(self):
         # Each bundle takes 50 ms, and the last one fills after 100 ms.
@@ -120,6 +120,13 @@ class Results(BundleTest):
         result = self.simulate(content)
         self.assertEqual(9 + 10 * 50 - 90, result["performance"]["latency_ns"]["max"] // MS)
         self.assertIn("its turn in the client", json.dumps(result["work_timing"]["transactions"]["waits"]))
+
+    def test_an_overload_has_one_bottleneck_for_bundles_and_transactions(self):
+        content = cluster("hotstuff", {"bundle": {"bytes": "10kB"}}, {"rate": "1100/s", "duration": "15s", "payload": "512B"},
+                          platform={"star": {"latency": "5ms", "bandwidth": "10Mbps"}})
+        content["agents"][1]["count"] = 8
+        notes = [each["text"] for each in self.simulate(content)["advisories"] if each["kind"] == "saturated"]
+        self.assertEqual([True, True], ["the uplink of each leader" in text for text in notes])
 
     def test_the_derived_bound_allows_for_a_long_wait(self):
         result = self.simulate(cluster("pbft", {"bundle": {"wait": "1min"}}, {"requests": 3, "every": "1ms"}))
@@ -141,12 +148,12 @@ class Faults(BundleTest):
                 self.assertEqual(1, result["performance"]["completed_share"])
 
     def test_a_restart_loses_the_open_transactions_only_with_the_memory(self):
-        for state, failed in (("kept", 0), ("lost", 10)):
+        for state, failed in (("kept", 0), ("lost", 5)):
             with self.subTest(state):
-                down = {"behaviour": "crash_recover", "agents": "client", "at": "150ms", "until": "300ms", "state": state}
-                result = self.simulate(cluster("pbft", {"bundle": {}}, {"every": "1ms", "requests": 10}, faults=[down]),
-                                       "--set", "checks=[agreement]", "--set", "promised_checks=false")
-                self.assertEqual((failed, 10 - failed), (result["performance"]["failed"], result["performance"]["completed"]))
+                down = {"behaviour": "crash_recover", "agents": "client", "at": "180ms", "until": "300ms", "state": state}
+                content = cluster("pbft", {"bundle": {"bytes": "1kB"}}, {"every": "1ms", "requests": 15}, faults=[down])
+                result = self.simulate(content)
+                self.assertEqual((failed, 15 - failed), (result["performance"]["failed"], result["performance"]["completed"]))
 
 
 class Advice(BundleTest):
@@ -154,8 +161,8 @@ class Advice(BundleTest):
         for client, workload, problem in (({"read_only": "10%"}, {}, "sends no reads"),
                                           ({"proposals": [{"name": "a"}]}, {}, "sends no `proposals`"),
                                           ({"closed_loop": True}, {}, "remove `closed_loop`"),
-                                          ({}, {"every": "1us"}, "give the workload a `rate`"),
-                                          ({"bundle": {"bytes": "0B"}}, {}, "`bytes`")):
+                                          ({"outstanding": 2}, {"every": "1us"}, "give the workload a `rate`"),
+                                          ({"bundle": {"bytes": "0B"}}, {}, "expected 1B to")):
             with self.subTest(problem):
                 file = self.file(cluster("pbft", {"bundle": {}, **client}, {"requests": 5, **workload}))
                 self.assertIn(problem, self.expect(USAGE, self.conclave("validate", file)).stderr)

@@ -42,7 +42,7 @@ class MempoolTest(CliTest):
     def completes(self, content):
         result = self.simulate(content)
         self.assertEqual(1, result["performance"]["completed_share"])
-        self.assertEqual(["held", "held"], [check(result, name)["state"] for name in ("availability", "progress")])
+        self.assertEqual(["holds", "holds"], [check(result, name)["state"] for name in ("availability", "progress")])
         return result
 
 
@@ -105,13 +105,13 @@ class Faults(MempoolTest):
         self.assertLess(copies_per_bundle(result), 3 + 2 + 0.5)
 
     def test_one_faulty_client_of_four_stops_no_other(self):
-        for fault in ({"behaviour": "crash"}, {"behaviour": "silent"}, {"behaviour": "twins"}, {"behaviour": "equivocate"},
-                      {"behaviour": "forge_signature"}, {"behaviour": "corrupt_bytes"},
+        for fault in ({"behaviour": "crash", "at": "450ms"}, {"behaviour": "silent"}, {"behaviour": "twins"},
+                      {"behaviour": "equivocate"}, {"behaviour": "forge_signature"}, {"behaviour": "corrupt_bytes"},
                       {"behaviour": "crash_recover", "state": "lost", "at": "450ms", "lasts": "200ms"}):
             with self.subTest(fault):
                 faults = [{**fault, "agents": "client[3]"}, {"link": "loss", "probability": "5%"}]
                 result = self.simulate(cluster(faults=faults))
-                self.assertEqual("held", check(result, "availability")["state"])
+                self.assertEqual("holds", check(result, "availability")["state"])
                 self.assertGreaterEqual(check(result, "progress")["judged"], 1500)
 
     def test_progress_excuses_more_than_f_faulty_clients(self):
