@@ -96,6 +96,8 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     shadow, ec2 = (stated(rows(measured, "requests in flight", system)) for system in ("Shadow", "EC2"))
     yield ("HotStuff, PBFT", f"{measured}.md#published-throughput-and-latency", "published throughput and latency",
            f"{shadow} on Shadow, {ec2} on EC2", DESIGN)
+    yield ("HotStuff with a mempool", f"{measured}.md#a-mempool-on-aws", "throughput and latency on AWS",
+           stated(rows(measured, "offered per second")), DESIGN)
     tcp = rows("tcp", "worst error")[-1]
     yield "TCP transfers", "tcp.md", "ns-3 and Linux", f"{tcp['worst error']}; median {tcp['median error']}", DESIGN
     yield "TCP, mixed traffic", "tcp.md#mixed-and-sustained-traffic", "Linux", between("tcp", "Linux", "Conclave"), DESIGN
