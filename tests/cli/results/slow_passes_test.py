@@ -72,8 +72,9 @@ class PassingRun(CliTest):
 
 class RepeatedStalls(PassingRun):
     def test_a_backlog_that_is_cleared_again_is_no_overload(self):
+        """The offers end in a stall, with a third of the requests open, so the run does not show that it keeps up either."""
         report = self.simulate(PERIODIC_STALL)
-        self.assertIs(False, report["performance"]["saturated"])
+        self.assertIsNone(report["performance"]["saturated"])
         self.assertEqual(["costly_timer"], [each["kind"] for each in report["advisories"] if each["kind"] != "assumed_values"])
 
     def test_idle_resources_need_no_limit_on_open_requests(self):
