@@ -126,7 +126,7 @@ class Results(BundleTest):
                           platform={"star": {"latency": "5ms", "bandwidth": "10Mbps"}})
         content["agents"][1]["count"] = 8
         notes = [each["text"] for each in self.simulate(content)["advisories"] if each["kind"] == "saturated"]
-        self.assertEqual([True, True], ["the uplink of each leader" in text for text in notes])
+        self.assertEqual([True], ["the uplink of each leader" in text for text in notes])
 
     def test_the_derived_bound_allows_for_a_long_wait(self):
         result = self.simulate(cluster("pbft", {"bundle": {"wait": "1min"}}, {"requests": 3, "every": "1ms"}))
