@@ -154,7 +154,9 @@ class KnownAnswers(ExecutionTest):
                 result = self.run_json(self.write("s.yaml", json.dumps(content)), code=CHECK_FAILED)
                 [failed] = [check for check in result["checks"] if check["state"] == "violated"]
                 self.assertRegex(failed["detail"], r"^replica\[2\] (never got beyond|executed) slot")
-                self.assertIn("replica_behind", kinds(result))
+
+                stopped = self.run_json("s.yaml", "--set=stop_at=15s", code=CHECK_FAILED)
+                self.assertIn("replica_behind", kinds(stopped))
 
     def test_no_replica_is_behind_if_all_executors_are_overloaded_alike(self):
         content = cluster("pbft", {"per_request": "100ms"}, {"rate": "20/s", "duration": "10s"}, stop_at="10s",

@@ -61,8 +61,7 @@ class KnownAnswers(MempoolTest):
 
     def test_the_clients_processors_limit_the_throughput_without_any_retry(self):
         # Each client handles every byte, so the capacity is 1 / (512 B * 500 ms per MB).
-        content = cluster(workload={"rate": "6000/s", "duration": "12s"}, group={"handling_per_mb": "500ms"},
-                          over_time={"every": "1s", "after": "4s"})
+        content = cluster(workload={"rate": "6000/s", "duration": "12s"}, group={"handling_per_mb": "500ms"})
         result = self.completes(content)
         self.assertAlmostEqual(3906, result["performance"]["completed_per_s"], delta=310)
         self.assertEqual(3, copies_per_bundle(result))
