@@ -78,7 +78,8 @@ class KnownAnswers(BundleTest):
                                         {"execution": {"per_request": "1ms"}}))
 
     def test_it_charges_the_transactions_of_a_validator_too(self):
-        self.overloaded({"agents": [{"group": "validator", "count": 4, "stack": ["mysticeti"], "execution": {"per_request": "1ms"},
+        self.overloaded({"platform": {"star": {"latency": "5ms"}},
+                         "agents": [{"group": "validator", "count": 4, "stack": ["mysticeti"], "execution": {"per_request": "1ms"},
                                      "workload": {"rate": "1500/s", "duration": "8s"}}]})
 
     def test_it_charges_them_in_your_own_protocol(self):
