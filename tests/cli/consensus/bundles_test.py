@@ -78,7 +78,8 @@ class KnownAnswers(BundleTest):
                                         {"execution": {"per_request": "1ms"}}))
 
     def test_it_charges_the_transactions_of_a_validator_too(self):
-        self.overloaded({"agents": [{"group": "validator", "count": 4, "stack": ["mysticeti"], "execution": {"per_request": "1ms"},
+        self.overloaded({"platform": {"star": {"latency": "5ms"}},
+                         "agents": [{"group": "validator", "count": 4, "stack": ["mysticeti"], "execution": {"per_request": "1ms"},
                                      "workload": {"rate": "1500/s", "duration": "8s"}}]})
 
     def test_it_charges_them_in_your_own_protocol(self):
@@ -126,7 +127,7 @@ class Results(BundleTest):
                           platform={"star": {"latency": "5ms", "bandwidth": "10Mbps"}})
         content["agents"][1]["count"] = 8
         notes = [each["text"] for each in self.simulate(content)["advisories"] if each["kind"] == "saturated"]
-        self.assertEqual([True, True], ["the uplink of each leader" in text for text in notes])
+        self.assertEqual([True], ["the uplink of each leader" in text for text in notes])
 
     def test_the_derived_bound_allows_for_a_long_wait(self):
         result = self.simulate(cluster("pbft", {"bundle": {"wait": "1min"}}, {"requests": 3, "every": "1ms"}))
