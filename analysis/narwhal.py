@@ -13,6 +13,7 @@ import json
 import pathlib
 import subprocess
 import sys
+import tempfile
 from typing import NamedTuple
 
 FOLDER = pathlib.Path(__file__).resolve().parent / "published"
@@ -44,8 +45,9 @@ def measurements() -> dict[Point, Performance]:
 def simulate(program: str, point: Point) -> Performance:
     settings = [f"agents.replica.count={point.replicas}", f"agents.client.count={point.replicas}",
                 f"agents.client.workload.rate={point.offered_per_s}/s", *SETTINGS[point.series]]
-    result = subprocess.run([program, "run", str(FOLDER / "narwhal_hotstuff.yaml"), "--json",
-                             *(f"--set={setting}" for setting in settings)], capture_output=True, encoding="utf-8", check=False)
+    with tempfile.TemporaryDirectory() as folder:
+        result = subprocess.run([program, "run", str(FOLDER / "narwhal_hotstuff.yaml"), "--json", f"--out={folder}/run",
+                                 *(f"--set={setting}" for setting in settings)], capture_output=True, encoding="utf-8", check=False)
     if result.returncode != 0:
         sys.exit(result.stdout + result.stderr)
 
