@@ -161,7 +161,8 @@ class Progress final : public Checker, public EndDemand {
 
   Verdict conclude(const RunEnd& end) override {
     if (!end.interrupted) stranded_ = stranded_clients(end.at);
-    mempool_outages_ = MempoolOutages(estimate_, requests_->timeline());
+    const auto all_requests = [this](Time at, const WorkAccount::Visit& visit) { requests_->each(at, visit); };
+    mempool_outages_ = MempoolOutages(estimate_, requests_->timeline(), all_requests, end.at);
     const std::string kinds = judge_all(end.at);
     Verdict verdict = with_cases(worded_verdict(kinds), tally_.cases());
     if (const AgentId owner = starved_owner(); owner != kNobody)

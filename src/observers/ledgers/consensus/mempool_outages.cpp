@@ -50,13 +50,25 @@ std::vector<TimeWindow> outages_of_mempool(AgentRange clients, const FaultTimeli
 
 }  // namespace
 
-MempoolOutages::MempoolOutages(const NetworkEstimate& estimate, const FaultTimeline& faults)
+MempoolOutages::MempoolOutages(const NetworkEstimate& estimate, const FaultTimeline& faults,
+                               const WorkAccount::Source& requests, Time end)
     : roster_(&faults.roster()) {
   for (const Group& group : roster_->groups()) {
     if (group.agents.count == 0 || !has_mempool(estimate, group)) continue;
     if (std::vector<TimeWindow> outages = outages_of_mempool(group.agents, faults); !outages.empty())
       outages_.emplace(group.agents.first, std::move(outages));
   }
+
+  if (outages_.empty()) return;
+  requests(end, [&](const WorkUnit& bundle) { submissions_[bundle.owner].emplace(bundle.number, bundle.offered); });
+}
+
+Time MempoolOutages::submitted_at(const WorkUnit& unit) const {
+  const auto own = submissions_.find(unit.owner);
+  if (own == submissions_.end() || unit.started == kNever) return kNever;
+
+  const auto bundle = own->second.lower_bound(unit.number);
+  return bundle == own->second.end() ? kNever : bundle->second;
 }
 
 std::span<const TimeWindow> MempoolOutages::outages_for(const WorkUnit& unit) const {
@@ -71,15 +83,17 @@ Time MempoolOutages::deadline(const WorkUnit& unit, Time due, Duration within) c
   // A unit that has ended in time remains evidence of progress.
   if (unit.ended <= due) return due;
 
+  const Time submitted = submitted_at(unit);
   for (const TimeWindow& outage : outages_for(unit)) {
-    if (outage.from > due) break;
-    due = outage.until == kNever ? kNever : std::max(due, outage.until + within);
+    if (outage.from > std::min(due, submitted)) break;
+    const Time excused_until = std::min(outage.until, submitted);
+    due = excused_until == kNever ? kNever : std::max(due, excused_until + within);
   }
   return due;
 }
 
 bool MempoolOutages::holds_up(const WorkUnit& unit, Time end) const {
-  if (unit.state != WorkState::open) return false;
+  if (unit.state != WorkState::open || submitted_at(unit) != kNever) return false;
   return std::ranges::any_of(outages_for(unit), [end](const TimeWindow& outage) { return outage.contains(end); });
 }
 
