@@ -11,6 +11,7 @@
 #include "core/units.hpp"
 #include "simulator/run/results/phases/run_evidence.hpp"
 #include "simulator/run/results/work/work_assessment.hpp"
+#include "simulator/scenario/expectations/known_results.hpp"
 
 namespace conclave {
 
@@ -59,8 +60,14 @@ std::vector<Advisory> notes_of_outcomes(std::span<const Outcome* const> outcomes
 
 UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, const nlohmann::ordered_json& over_time,
                           Advisories& advisories) {
-  std::set<std::string_view> bottlenecks;  // Kinds with the same bottleneck share the note of the first.
-  for (const Advisory& note : work.saturated)
+  // Kinds with the same bottleneck share one note, which is that of the measured kind if it is among them.
+  const std::vector<std::string> measured = measured_kinds(run.scenario);
+  std::vector<Advisory> saturated = work.saturated;
+  std::ranges::stable_partition(saturated, [&](const Advisory& note) {
+    return std::ranges::count(measured, text_named(note.values, "work")) > 0;
+  });
+  std::set<std::string_view> bottlenecks;
+  for (const Advisory& note : saturated)
     if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) advisories.notes.push_back(note);
 
   if (run.result.end.interrupted) return {};
