@@ -69,6 +69,13 @@ class KnownAnswers(MempoolTest):
         self.assertIn("saturated", advisories)
         self.assertNotIn("load_generator", advisories)
 
+    def test_the_note_on_an_overload_counts_transactions(self):
+        content = cluster(workload={"rate": "1500/s", "duration": "5s"})
+        content["agents"][0]["execution"] = {"per_request": "1ms"}
+        note, = [each["values"] for each in self.simulate(content)["advisories"] if each["kind"] == "saturated"]
+        self.assertEqual("transactions", note["work"])
+        self.assertAlmostEqual(1500 - 1000, note["backlog_growth_per_s"], delta=25)
+
     def test_the_derived_retry_allows_for_slow_links(self):
         content = cluster(workload={"requests": 100, "every": "500us", "payload": "5kB"},
                           platform={"star": {"latency": "5ms", "bandwidth": "500kbps"}})
@@ -127,6 +134,17 @@ class Faults(MempoolTest):
     def test_f_faulty_clients_do_not_excuse_the_replicas(self):
         faults = [{"behaviour": "crash", "agents": ["client[3]", "replica[2..3]"], "at": "600ms"}]
         self.assertEqual("violated", check(self.simulate(cluster(faults=faults), code=CHECK_FAILED), "progress")["state"])
+
+    def test_an_outage_does_not_excuse_the_bundles_that_were_submitted_before_it(self):
+        faults = [{"behaviour": "crash", "agents": "replica[2..3]", "at": "600ms"},
+                  {"behaviour": "crash", "agents": "client[2..3]", "at": "3s"}]
+        self.assertEqual("violated", check(self.simulate(cluster(faults=faults), code=CHECK_FAILED), "progress")["state"])
+
+    def test_a_few_late_bundles_are_no_overload(self):
+        faults = [{"behaviour": "equivocate", "agents": "client[0]"}, {"link": "loss", "probability": "3%"}]
+        content = cluster("hotstuff", {"rate": "1000/s", "start": "0s", "duration": "5s", "payload": "1kB"}, faults=faults,
+                          network={"transport": "tcp"}, platform={"star": {"latency": "5ms", "bandwidth": "1Gbps"}})
+        self.assertIs(False, self.simulate(content)["performance"]["saturated"])
 
     def test_it_works_inside_a_reliable_layer(self):
         content = cluster(faults=[{"link": "loss", "probability": "5%"}])

@@ -233,6 +233,15 @@ class Saturation(LedgerTest):
         scenario["agents"][1]["handling"] = "6ms"
         self.assertIsNone(self.timing(scenario)["saturated"])
 
+    def test_an_outage_of_one_client_gives_no_answer(self):
+        agents = [{"group": "replica", "count": 4, "stack": ["pbft"]},
+                  {"group": "client", "count": 2, "stack": ["consensus_client"], "workload": {"rate": "100/s", "duration": "10s"}}]
+        for window, code in ({"from": "0s"}, CHECK_FAILED), ({"until": "11s"}, OK), ({"from": "4s", "until": "11s"}, OK):
+            with self.subTest(window):
+                cut = {"link": "partition", "between": ["client[0]", "replica"], **window}
+                report = self.result({"platform": {"star": {"latency": "5ms"}}, "agents": agents, "faults": [cut]}, code=code)
+                self.assertIsNone(report["performance"]["saturated"])
+
     def test_an_overload_that_a_few_large_batches_serve_is_saturation(self):
         """From 3 s to 9 s, 121 of 600 requests end. All others end together, so the last ones wait least."""
         self.write("server.py", BATCHES)

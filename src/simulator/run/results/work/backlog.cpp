@@ -4,10 +4,15 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <functional>
 #include <optional>
 #include <set>
 #include <span>
+#include <tuple>
+#include <utility>
 #include <vector>
+
+#include "simulator/run/results/work/owner_service.hpp"
 
 namespace conclave {
 
@@ -36,6 +41,8 @@ struct BacklogStep {
   double ended = 0;
   double backlog = 0;     ///< The backlog at the end of the step.
   LatencySample latency;  ///< The latencies of the completed units that were offered in the step.
+  /// Its sum over the steps is that of the squared sizes of the bundles, whose units start and end together.
+  double bundle_squares = 0;
 };
 
 bool has_enough_offers(std::span<const BacklogStep> steps) {
@@ -58,6 +65,14 @@ double steady_rise(std::span<const BacklogStep> steps) {
   const double rise = means[3] - means[0];
   const double least = std::min({means[1] - means[0], means[2] - means[1], means[3] - means[2]});
   return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
+}
+
+/// The units of a bundle share their luck, so the rise must also exceed what the bundles' arrivals explain.
+double rise_beyond_bundles(std::span<const BacklogStep> steps) {
+  double variance = 0;
+  for (const BacklogStep& step : steps) variance += step.bundle_squares;
+  const double rise = steady_rise(steps);
+  return rise > std::sqrt(variance) ? rise : 0;
 }
 
 /// The middles of the first and the last quarter are three quarters of the steps' `length` apart.
@@ -171,8 +186,8 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   // Repeated stalls can make the means rise, but the system catches up between them. An overload that begins after
   // that must exceed the backlog that was cleared.
   const std::optional<double> cleared = cleared_backlog(steps);
-  const double whole = cleared ? 0 : steady_rise(steps);
-  const double late_rise = steady_rise(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
+  const double whole = cleared ? 0 : rise_beyond_bundles(steps);
+  const double late_rise = rise_beyond_bundles(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
   if ((whole == 0 && second_half == 0) || is_explained_by_outage(steps)) return 0;
 
   // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
@@ -221,17 +236,26 @@ bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Tim
          faults.down(unit.peer, std::min(unit.ended, end));
 }
 
-/// Divides the period of the offers into steps. It leaves out the units that were offered in `stall`. It also leaves
-/// out the open units that were offered before `lost_before`, unless they wait unstarted while their owner starts later
-/// ones.
-std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before,
-                                       Time oldest_open, std::optional<TimeWindow> stall) {
+using UnitTest = std::function<bool(const WorkUnit&)>;
+
+/// Recognises the open units that were offered before `lost_before`, unless they wait unstarted while their owner
+/// starts later ones.
+UnitTest lost_unit_test(const WorkAccount& account, Time end, Time lost_before, Time oldest_open) {
   std::set<AgentId> active;  // the owners that have started a recent unit
   if (oldest_open < lost_before)
     account.each(end, [&](const WorkUnit& unit) {
       if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
     });
 
+  return [lost_before, active = std::move(active)](const WorkUnit& unit) {
+    const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
+    return is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner));
+  };
+}
+
+/// Divides the period of the offers into steps.
+std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers,
+                                       const UnitTest& is_left_out) {
   std::vector<BacklogStep> steps(kBacklogSteps);
   const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
   const auto step_at = [&](Time at) -> BacklogStep& {
@@ -239,16 +263,21 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
     return steps[std::min(static_cast<std::size_t>(position), kBacklogSteps - 1)];
   };
 
+  std::tuple<AgentId, Time, Time> bundle;  // Sources list the units of a bundle in a row.
+  double bundled = 0;
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.deferred || !offers.contains(unit.offered) || awaits_dead_receiver(unit, account.faults(), end)) return;
-    if (stall && stall->contains(unit.offered)) return;
-    const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
-    if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
+    if (is_left_out(unit)) return;
 
     const auto count = static_cast<double>(unit.count);
     BacklogStep& first = step_at(unit.offered);
     first.offered += count;
     if (unit.ended < offers.until) step_at(unit.ended).ended += count;
+
+    const std::tuple own(unit.owner, unit.started, unit.ended);
+    bundled = std::exchange(bundle, own) == own && unit.started != kNever ? bundled + 1 : 0;
+    first.bundle_squares += 2 * bundled + 1;
+
     if (unit.state != WorkState::completed) return;
     const double latency = seconds(unit.ended - unit.offered);
     first.latency.add({1, latency, latency * latency});
@@ -308,13 +337,33 @@ double served_shortfall_per_s(std::span<const BacklogStep> steps, Duration lengt
 
 /// Withdraws the result `false` if far fewer units ended than were offered. This covers the whole period of the offers,
 /// also after the last completion.
-void add_shortfall(BacklogTrend& trend, const WorkAccount& account, Time end, Time lost_before, Time oldest_open) {
+void add_shortfall(BacklogTrend& trend, const WorkAccount& account, Time end, const UnitTest& is_lost, bool has_lost) {
   const TimeWindow offers = account.offer_period(end);
-  const std::vector<BacklogStep> steps = backlog_steps(account, end, offers, lost_before, oldest_open, std::nullopt);
-  if (!has_large_shortfall(steps)) return;
+  const std::vector<BacklogStep> steps = backlog_steps(account, end, offers, is_lost);
+  if (has_large_shortfall(steps)) {
+    trend.growth_per_s = served_shortfall_per_s(steps, offers.until - offers.from);
+    trend.saturated = trend.growth_per_s > 0 ? std::optional(true) : std::nullopt;
+    return;
+  }
 
-  trend.growth_per_s = served_shortfall_per_s(steps, offers.until - offers.from);
-  trend.saturated = trend.growth_per_s > 0 ? std::optional(true) : std::nullopt;
+  // The units of an owner that is served no more are stuck, and not lost. They show a shortfall, but no overload.
+  if (!has_lost) return;
+  const OwnerService service(account, end, offers);
+  const auto is_passed_over = [&](const WorkUnit& unit) { return is_lost(unit) && service.has_served_since(unit); };
+  if (has_large_shortfall(backlog_steps(account, end, offers, is_passed_over))) trend.saturated.reset();
+}
+
+/// True if some owners were not served for a long time, while the others had neither a growing backlog nor growing
+/// waits.
+bool is_outage_of_some_owners(const WorkAccount& account, Time end, const UnitTest& is_lost) {
+  const TimeWindow offers = account.offer_period(end);
+  const OwnerService service(account, end, offers);
+  if (!service.has_any_outage()) return false;
+
+  const std::vector<BacklogStep> others = backlog_steps(
+      account, end, offers, [&](const WorkUnit& unit) { return is_lost(unit) || service.had_outage(unit.owner); });
+  return has_enough_offers(others) && !later_units_took_longer(others) &&
+         overload_per_s(account, end, others, offers) == 0;
 }
 
 /// In a severe overload, votes or acknowledgements queue behind the new work. Almost nothing then completes until the
@@ -322,7 +371,7 @@ void add_shortfall(BacklogTrend& trend, const WorkAccount& account, Time end, Ti
 void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, const WorkResources& resources) {
   const TimeWindow offers = account.offer_period(end);
   if (offers.until <= offers.from) return;
-  const double rise = steady_rise(backlog_steps(account, end, offers, kStartOfRun, kNever, std::nullopt));
+  const double rise = steady_rise(backlog_steps(account, end, offers, [](const WorkUnit&) { return false; }));
   if (rise > 0) trend.bottleneck = resources.congested(account, end);
 
   if (!trend.bottleneck || trend.saturated == true) return;
@@ -366,11 +415,14 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   offers.until = std::min(offers.until, last);
   // An open unit that is much older than any latency is lost or stuck, and waits in no queue.
   const Duration usual = 2 * worst;
+  const UnitTest is_lost = lost_unit_test(account, end, last - usual, oldest_open);
 
   BacklogTrend trend{.loaded = last - offers.from};
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
   const auto judge_without = [&](std::optional<TimeWindow> stall) {
-    std::vector<BacklogStep> steps = backlog_steps(account, end, offers, last - usual, oldest_open, stall);
+    std::vector<BacklogStep> steps = backlog_steps(account, end, offers, [&](const WorkUnit& unit) {
+      return is_lost(unit) || (stall && stall->contains(unit.offered));
+    });
     const bool can_tell = has_enough_offers(steps);
     trend.growth_per_s = can_tell ? overload_per_s(account, end, steps, offers) : 0;
     trend.saturated = can_tell ? std::optional(trend.growth_per_s > 0) : std::nullopt;
@@ -383,7 +435,9 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   // This saves the sound runs a further pass over their units.
   const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
   const bool could_tell = trend.saturated.has_value();
-  if (trend.saturated == false && !all_were_quick) add_shortfall(trend, account, end, last - usual, oldest_open);
+  if (trend.saturated == false && !all_were_quick)
+    add_shortfall(trend, account, end, is_lost, oldest_open < last - usual);
+  if (trend.saturated == true && is_outage_of_some_owners(account, end, is_lost)) trend = {.loaded = trend.loaded};
 
   // The tasks of one job are a single batch, even if a link hands them over one after the other.
   const bool is_batch =
