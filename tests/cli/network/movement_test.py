@@ -193,12 +193,12 @@ class MovementTest(CliTest):
 
     def test_selected_tracks_keep_the_time_axis_of_their_file(self):
         self.write("t.csv", "t,id,x,y\n1700000000,a,0,0\n1700000005,b,1,1\n1700000009,b,2,2\n")
-        self.simulate(group("beacon", 1, {"file": "t.csv", "where": {"id": "b"}}, how="never"))
+        self.simulate(group("beacon", 1, {"file": "t.csv", "where": {"id": "b"}}))
         self.assertEqual([[0, 1, 1], [5e9, 1, 1], [9e9, 2, 2]], self.tracks()[0])
 
     def test_a_dated_track_can_be_longer_than_any_run(self):
         self.write("t.csv", "t,x,y\n2024-01-01T00:00:00,0,0\n2024-08-18T00:00:00,19872000,0\n")
-        self.simulate(group("beacon", 1, {"file": "t.csv"}, how="never"))
+        self.simulate(group("beacon", 1, {"file": "t.csv"}))
         time, x, _ = self.tracks()[0][-1]
         self.assertGreater(time, 0)
         self.assertAlmostEqual(time / 1e9, x, places=6)
