@@ -16,6 +16,7 @@ struct RunLogs {
   std::shared_ptr<const MovementLog> movement{};  ///< It is null if no agent has a position.
   LinkContention contention{};
   std::vector<std::uint32_t> hosts{};  ///< The number of each agent's host.
+  std::vector<bool> has_drawn{};       ///< For each agent, whether it has used its random stream.
 
   /// If the logs are empty, every agent has a host of its own.
   std::uint32_t host_of(AgentId id) const { return index(id) < hosts.size() ? hosts[index(id)] : index(id); }

@@ -87,7 +87,10 @@ void record_logs(const Simulation& simulation, RunResult& result) {
   const SharedLinks* links = simulation.network.shared_links.get();
   RunLogs logs{.contention = links ? links->contention() : simulation.meters.flow_meter.contention()};
   if (simulation.network.mobility) logs.movement = simulation.network.mobility->log();
-  for (const Agent& agent : simulation.agents) logs.hosts.push_back(agent.host);
+  for (const Agent& agent : simulation.agents) {
+    logs.hosts.push_back(agent.host);
+    logs.has_drawn.push_back(agent.random.drawn() > 0);
+  }
   result.logs = std::make_shared<const RunLogs>(std::move(logs));
   result.end.logs = result.logs.get();
 }

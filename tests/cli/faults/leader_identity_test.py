@@ -41,6 +41,21 @@ class PrimaryBackup(conclave.Agent):
         self.emit(Decided(sequence=order.slot, digest=self.service.digest(order.batch)))
         self.service.execute(order.slot, order.batch)
 '''
+LATE_LEADER = '''\
+import conclave
+from conclave.consensus import ViewEntered
+
+
+@conclave.protocol("late")
+class Late(conclave.Agent):
+    """names a leader after a delay"""
+
+    def on_start(self):
+        self.set_timer(0, {})
+
+    def on_timer(self, key):
+        self.emit(ViewEntered(view=0, leader=self.id))
+'''
 CRASH = {"behaviour": "crash", "agents": "replica[leader]", "at": "1s"}
 CUT = {"link": "partition", "agents": "replica[leader]", "from": "1s"}
 
@@ -96,11 +111,26 @@ class LeaderIdentity(CliTest):
                 result = self.result(cluster("raft", fault, loss), CHECK_FAILED)
                 self.assertIn("there was no leader at 1 s, or at any other time", result["warnings"][0])
 
-    def test_chance_spares_a_fault_if_the_leader_shows_later(self):
-        for fault in ({**CRASH, "at": "1us"}, {**CUT, "from": "1us"}):
+    def test_chance_spares_a_fault_that_comes_before_the_first_random_arrival(self):
+        for fault in ({**CRASH, "at": "5ms"}, {**CUT, "from": "5ms"}):
             with self.subTest(fault):
-                result = self.result(cluster("pbft", fault, {"link": "loss", "probability": "5%"}))
-                self.assertIn("with this seed, there was no leader", result["warnings"][0])
+                scenario = cluster("pbft", fault)
+                scenario["agents"][1]["workload"]["arrivals"] = "poisson"
+                self.assertIn("with this seed, there was no leader", self.result(scenario)["warnings"][0])
+
+    def test_chance_spares_a_fault_only_if_the_protocol_has_drawn_its_late_start(self):
+        for fault in (CRASH, CUT):
+            for delay, code in (("1.5", CHECK_FAILED), ("self.random.uniform(0, 100)", OK)):
+                with self.subTest(fault=fault, delay=delay):
+                    self.write("late.py", LATE_LEADER.format(delay))
+                    scenario = {"python": ["late.py"], "agents": [{"group": "replica", "count": 2, "stack": ["late"]}],
+                                "faults": [fault], "stop_at": "200s"}
+                    self.assertIn("there was no leader at 1 s", self.result(scenario, code)["warnings"][0])
+
+    def test_chance_after_a_fault_does_not_excuse_it(self):
+        scenario = cluster("pbft", CRASH, {"link": "loss", "probability": "5%"})
+        scenario["agents"][1]["workload"].update(start="2s", arrivals="poisson")
+        self.assertIn("never triggered: there was no leader at 1 s", self.result(scenario, CHECK_FAILED)["warnings"][0])
 
     def test_the_sequencer_is_the_leader(self):
         peers = {"group": "replica", "count": 3, "stack": ["exactly_once", "sequencer", "traffic"], "sequencer": {"rank": 2},

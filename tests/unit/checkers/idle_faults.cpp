@@ -123,8 +123,19 @@ TEST_CASE("the seed decides the role of an agent that is sampled or that can be 
 TEST_CASE("only a fault after the shortest election timeout could have found a leader") {
   const Scenario scenario = replicas_with("", "raft");
   const Group& replicas = scenario.roster.groups().front();
-  CHECK_FALSE(sparing_without_leader(replicas, Time(milliseconds(150)), true, scenario));
-  CHECK(sparing_without_leader(replicas, Time(milliseconds(151)), false, scenario));
+  CHECK_FALSE(sparing_without_leader(replicas, Time(milliseconds(150)), {.was_led = true}, scenario));
+  CHECK(sparing_without_leader(replicas, Time(milliseconds(151)), {}, scenario));
+}
+
+TEST_CASE("a random fault excuses a missing leader only if it can have acted before") {
+  const auto is_spared = [](const std::string& from, int first_fault_ms) {
+    const Scenario scenario = replicas_with("{ link: loss, probability: 5%, from: " + from + " }");
+    const LeaderlessRun run{.was_led = true, .first_fault = Time(milliseconds(first_fault_ms))};
+    return sparing_without_leader(scenario.roster.groups().front(), Time(milliseconds(500)), run, scenario).has_value();
+  };
+  CHECK(is_spared("0s", 499));
+  CHECK_FALSE(is_spared("0s", 500));
+  CHECK_FALSE(is_spared("1s", 0));
 }
 
 TEST_CASE("only a certain and earlier crash leaves a fault without agents") {

@@ -22,6 +22,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observers/ledgers/run_logs.hpp"
 #include "simulator/run/judge/fault_origin.hpp"
 #include "simulator/run/judge/found_leaders.hpp"
 #include "simulator/run/judge/spared_faults.hpp"
@@ -156,6 +157,15 @@ std::uint64_t affected_messages(const FaultInjected& fault) {
 
 bool was_led(AgentRange group, const RunResult& result) {
   return std::ranges::count(result.led_groups, group) > 0;
+}
+
+LeaderlessRun leaderless_run(const Group& group, const std::vector<FaultOnset>& onsets, const RunResult& result) {
+  LeaderlessRun run{.was_led = was_led(group.agents, result)};
+  if (!onsets.empty()) run.first_fault = onsets.front().time;
+
+  const std::vector<bool>& has_drawn = logs_of(result.end).has_drawn;
+  for (const AgentId id : group.agents) run.has_drawn |= index(id) < has_drawn.size() && has_drawn[index(id)];
+  return run;
 }
 
 std::string no_leader_text(const Group& group, Time at, const RunResult& result) {
@@ -448,7 +458,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, bool is_disturbe
     const Time at = fault.behaviour.window.from;
     const Group& group = scenario_.roster.group_of(fault.agents.front());
     why = no_leader_text(group, at, result);
-    sparing = sparing_without_leader(group, at, was_led(group.agents, result), scenario_);
+    sparing = sparing_without_leader(group, at, leaderless_run(group, onsets(result), result), scenario_);
   } else if (why.empty()) {
     if (!has_reported) why = unsent_kinds_text(kinds, sent);
     if (why.empty()) sparing = sparing_of(fault, whole.candidates, has_reported, scenario_);
@@ -483,7 +493,7 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, bool is_disturb
       if (std::ranges::any_of(found, [members](AgentId leader) { return members.contains(leader); })) continue;
       const Group& group = scenario_.roster.group_of(members.first);
       why = no_leader_text(group, fault.from, result);
-      sparing = sparing_without_leader(group, fault.from, was_led(members, result), scenario_);
+      sparing = sparing_without_leader(group, fault.from, leaderless_run(group, onsets(result), result), scenario_);
       if (!sparing) break;
     }
   } else if (why.empty()) {

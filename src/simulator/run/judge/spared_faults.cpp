@@ -8,6 +8,7 @@
 #include "core/component.hpp"
 #include "core/faults/fault_options.hpp"
 #include "core/faults/fault_traits.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
@@ -19,6 +20,22 @@ namespace {
 
 bool depends_on_seed(const Scenario& scenario) {
   return has_random_fault(scenario) || may_offer_by_chance(scenario, kStartOfRun);
+}
+
+/// True if random arrivals or a random fault can have changed the run before that time.
+bool has_random_input_before(Time at, const LeaderlessRun& run, const Scenario& scenario) {
+  for (const GroupSection& group : scenario.groups) {
+    const std::optional<WorkloadSection>& workload = group.workload;
+    if (!workload || Time(workload->start) >= at) continue;
+    if (workload->arrivals == ArrivalPattern::poisson || workload->phase == ArrivalPhase::random) return true;
+  }
+  if (run.first_fault >= at) return false;
+
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.from < at && is_random_fault(fault, scenario)) return true;
+  return std::ranges::any_of(scenario.faults, [&](const BehaviourFault& fault) {
+    return fault.behaviour.window.from < at && is_random_fault(fault, scenario);
+  });
 }
 
 Sparing spared_by_draws(const CandidateCounts& candidates) {
@@ -114,7 +131,8 @@ std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts&
   return spared_by_timing(candidates, fault.from, scenario);
 }
 
-std::optional<Sparing> sparing_without_leader(const Group& group, Time at, bool was_led, const Scenario& scenario) {
+std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const LeaderlessRun& run,
+                                              const Scenario& scenario) {
   const ProtocolCatalog::Chosen& protocol =
       std::ranges::find(scenario.groups, group.name, &GroupSection::name)->protocol;
   const ComponentInfo& component = *find_component(ProtocolKind::kName, protocol.name);
@@ -123,7 +141,7 @@ std::optional<Sparing> sparing_without_leader(const Group& group, Time at, bool 
   // With random timeouts, the first election can end at any time after the shortest of them.
   const bool could_lead =
       replica.leader_timeout_spread.empty()
-          ? was_led && (!component.built_in || depends_on_seed(scenario))
+          ? run.was_led && ((run.has_drawn && !component.built_in) || has_random_input_before(at, run, scenario))
           : at > Time(option_in<Duration>(&protocol.options, replica.leader_timeout).value_or(Duration()));
   if (!could_lead) return std::nullopt;
   return Sparing{"chance", fmt::format("with this seed, there was no leader at {}", rounded(at - kStartOfRun))};

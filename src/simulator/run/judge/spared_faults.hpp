@@ -34,9 +34,16 @@ std::optional<Sparing> sparing_of(const BehaviourFault& fault, const CandidateCo
                                   const Scenario& scenario);
 std::optional<Sparing> sparing_of(const LinkFault& fault, const CandidateCounts& candidates, const Scenario& scenario);
 
-/// Returns nothing unless, with another seed, the group could have had a leader at that time. `was_led` is
-/// true if it had one at another time of this run.
-std::optional<Sparing> sparing_without_leader(const Group& group, Time at, bool was_led, const Scenario& scenario);
+/// What a run has shown of a group in which `[leader]` has selected nobody.
+struct LeaderlessRun {
+  bool was_led = false;       ///< The group had a leader at another time.
+  bool has_drawn = false;     ///< A member has used its random stream.
+  Time first_fault = kNever;  ///< The first effect of any fault.
+};
+
+/// Returns nothing unless, with another seed, the group could have had a leader at that time.
+std::optional<Sparing> sparing_without_leader(const Group& group, Time at, const LeaderlessRun& run,
+                                              const Scenario& scenario);
 
 /// True if, with every seed, all agents of the behaviour have crashed for good before it begins.
 bool has_only_crashed_agents(const BehaviourFault& fault, const Scenario& scenario);
