@@ -14,6 +14,7 @@
 #include "simulator/run/judge/expectations.hpp"
 #include "simulator/run/judge/shown_check.hpp"
 #include "simulator/run/results/figure_values.hpp"
+#include "simulator/run/results/files/concealed_inputs.hpp"
 #include "simulator/run/results/files/movement_file.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
 #include "simulator/run/results/verdicts/advisory_json.hpp"
@@ -149,7 +150,8 @@ Json verdict_value(const Report& report) {
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
-  if (!report.provenance.input_copies.empty()) out[kInputCopies] = input_copies_value(report.provenance.input_copies);
+  if (!report.provenance.input_copies.empty())
+    out[kInputCopies] = input_copies_value(with_concealed_paths(report.provenance.input_copies));
   if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
   if (report.result.end_moved) out["stopped_at_ns"] = nanoseconds(report.result.end.at);
   if (report.result.trace_omitted) out["trace_omitted"] = true;

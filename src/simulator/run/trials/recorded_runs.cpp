@@ -17,6 +17,7 @@
 #include "simulator/process/jobs.hpp"
 #include "simulator/process/reexec.hpp"
 #include "simulator/run/judge/judged_run.hpp"
+#include "simulator/run/results/files/concealed_inputs.hpp"
 #include "simulator/run/results/files/outage_agents.hpp"
 #include "simulator/run/results/files/stored_scenario.hpp"
 #include "simulator/run/results/usage/resource_names.hpp"
@@ -122,7 +123,9 @@ Loaded load_stored(const fs::path& folder, const std::vector<InputCopy>& copies,
 }
 
 CodeAdmission pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
-  const auto load = [&] { return load_stored(source.path, input_copies_in(stored_verdict(source.path)), inputs); };
+  const auto load = [&] {
+    return load_stored(source.path, with_revealed_paths(input_copies_in(stored_verdict(source.path))), inputs);
+  };
   return admit_code(source.path, source.code, time_limit, load);
 }
 
@@ -192,7 +195,7 @@ std::string repeat_loaded(const fs::path& original, const fs::path& folder, cons
 /// child process. Throws std::runtime_error.
 std::string repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
                        const TraceSubstitute::Make& substitute) {
-  const std::vector<InputCopy> copies = input_copies_in(stored_verdict(original));
+  const std::vector<InputCopy> copies = with_revealed_paths(input_copies_in(stored_verdict(original)));
   fs::path with_inputs = original;
   std::vector<std::string> lacking;
   if (with_code && inputs == RepeatedWith::copies && lacks_data(copies)) {

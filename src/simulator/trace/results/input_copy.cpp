@@ -7,7 +7,6 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
-#include "simulator/scenario/python/shell_variables.hpp"
 #include "simulator/trace/output.hpp"
 #include "simulator/trace/results/run_folder.hpp"
 
@@ -25,9 +24,9 @@ std::vector<InputCopy> copies_in_subfolder(const nlohmann::json& verdict, std::s
       return entry.contains(key) && entry.at(key).is_string() ? entry.at(key).get<std::string>() : std::string();
     };
     const bool is_copied = entry.contains("copy");
-    const fs::path copy = fs::path(is_copied ? member("copy") : with_shell_values(member("place"))).lexically_normal();
-    const std::string original = is_copied ? member("original") : with_shell_values(member("original"));
-    if (!copy.empty() && *copy.begin() == subfolder) copies.push_back({copy, original, member("hash"), is_copied});
+    const fs::path copy = fs::path(member(is_copied ? "copy" : "place")).lexically_normal();
+    if (!copy.empty() && *copy.begin() == subfolder)
+      copies.push_back({copy, member("original"), member("hash"), is_copied});
   }
   return copies;
 }
@@ -36,15 +35,10 @@ std::vector<InputCopy> copies_in_subfolder(const nlohmann::json& verdict, std::s
 
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies) {
   auto list = nlohmann::ordered_json::array();
-  for (const InputCopy& each : copies) {
-    // Code can name a data file after a credential.
-    const auto stored = [&](const fs::path& path) {
-      return each.is_copied ? path.string() : concealed_values().referenced_in(path.native());
-    };
-    list.push_back({{each.is_copied ? "copy" : "place", stored(each.copy)},
-                    {"original", stored(each.original)},
+  for (const InputCopy& each : copies)
+    list.push_back({{each.is_copied ? "copy" : "place", each.copy.string()},
+                    {"original", each.original.string()},
                     {"hash", each.hash}});
-  }
   return list;
 }
 
