@@ -350,7 +350,9 @@ OF_FAMILY = {
 OF_COMPONENT = {
     "pbft": replicas("pbft", {"checkpoint": 2, "window": 4}, consensus(options={"commits": "macs"}),
                      consensus(faults=[crash("replica[0]", "400ms")], options={"view_timeout": "300ms"},
-                               star={"bandwidth": "100kbps"})),
+                               star={"bandwidth": "100kbps"}),
+                     consensus(faults=[crash("replica[0]", "1s")], options={"view_timeout": "100ms"}, every="200ms",
+                               star={"bandwidth": "100kbps"}, stop_at="10s")),
     "simplex": replicas("simplex", {"history": 1}, consensus("simplex", [LOSS], {"timeout": "100ms"}, **CONGESTED)),
     "hotstuff": replicas("hotstuff", {"history": 1}, consensus("hotstuff", [LOSS], {"timeout": "100ms"}, **CONGESTED)),
     "tendermint": replicas("tendermint", {"history": 1}, consensus("tendermint", [crash("replica[1..2]", "0s")], count=7)),

@@ -169,6 +169,7 @@ agents:
       retry: 1s
       read_only: 0%
       quorum_replies: false
+      mempool: false
       retransmit: paced
 faults:
   - behaviour: test_liar
