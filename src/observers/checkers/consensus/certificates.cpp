@@ -103,9 +103,14 @@ class Certificates final : public Checker {
     if (violation_) return violation_.verdict(certificates_ + votes_);
     if (certificates_ + votes_ == 0)
       return {true, "nothing was judged: no honest replica has voted", certificates_ + votes_};
-    return {true,
-            fmt::format("{}, {} of honest replicas", counted(certificates_, "certificate"), counted(votes_, "vote")),
-            certificates_ + votes_};
+
+    // A replica without a quorum votes too, so votes alone satisfy this check, but are no evidence for the run.
+    return with_cases(
+        {.detail =
+             fmt::format("{}, {} of honest replicas", counted(certificates_, "certificate"), counted(votes_, "vote")),
+         .judged = certificates_ + votes_,
+         .holds_without_cases = certificates_ == 0},
+        {.held = certificates_ == 0 ? 0 : certificates_ + votes_});
   }
 
   Advisories advisories() const override {
@@ -232,7 +237,7 @@ const bool registered = CheckerCatalog::add<Certificates>(
     {.name = "certificates",
      .family = "consensus",
      .summary = "every certificate holds the votes of a quorum, and honest replicas vote once",
-     .about = "A case is a vote or certificate of an honest replica.",
+     .about = "A case is a vote or certificate of an honest replica. Votes alone are no evidence for the run.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
