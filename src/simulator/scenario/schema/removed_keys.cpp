@@ -136,15 +136,23 @@ void drop_flow_above(Value& document, Diagnostics& diagnostics) {
   network->entries.erase(entry);
 }
 
-void drop_former_warnings(Value& document) {
+/// A stored scenario looks like any other, so a former kind gets a note and no error.
+void drop_former_warnings(Value& document, Diagnostics& diagnostics) {
   Value* expect = document.find("expect");
   Value* warnings = expect ? expect->find("warnings") : nullptr;
   if (!warnings) return;
 
-  std::erase_if(warnings->items, [](const Value& entry) {
+  std::erase_if(warnings->items, [&](const Value& entry) {
     std::string_view kind = entry.text;
     if (kind.starts_with(kOptionalWarning)) kind.remove_prefix(kOptionalWarning.size());
-    return std::ranges::count(kFormerWarnings, kind) > 0;
+    if (std::ranges::count(kFormerWarnings, kind) == 0) return false;
+
+    const std::string_view step =
+        kind == "untested_check" ? ", and write `NAME: untested` under `expect.checks` for such a check" : "";
+    diagnostics.note(kNoEffect,
+                     fmt::format("`expect.warnings` names `{}`, which no run gives any more; remove it{}", kind, step),
+                     {{"option", std::string_view("expect.warnings")}});
+    return true;
   });
 }
 
@@ -153,7 +161,7 @@ void drop_former_warnings(Value& document) {
 void drop_removed_keys(Value& document, Diagnostics& diagnostics) {
   drop_edition(document, diagnostics);
   drop_flow_above(document, diagnostics);
-  drop_former_warnings(document);
+  drop_former_warnings(document, diagnostics);
   drop_keys_of_table(document, ScenarioSection::params(), diagnostics);
 
   drop_keys_of_list(document.find("agents"), ProtocolKind::kName, diagnostics);
