@@ -90,7 +90,8 @@ class ExpectedVerdicts(EvidenceTest):
             self.assertIn("did you mean `incomplete_work`?", self.expect(USAGE, result).stderr)
 
     def test_a_stored_scenario_may_name_a_former_kind(self):
-        self.simulate(PBFT + "expect: { warnings: [untested_check, optional overloaded_link] }", "--strict")
+        report = self.simulate(PBFT + "expect: { warnings: [untested_check, optional overloaded_link] }", "--strict")
+        self.assertIn("write `NAME: untested`", " ".join(report["notes"]))
 
 
 class IdleRuns(EvidenceTest):
@@ -99,6 +100,8 @@ class IdleRuns(EvidenceTest):
         for scenario, remedy in (
                 ("agents: [{ group: node, count: 4, stack: [tendermint] }]\n"
                  'faults: [{ behaviour: crash, agents: "node[0..2]", at: 1s }]', "`stack: [consensus_client]`"),
+                ("agents: [{ group: node, count: 4, stack: [raft] }]\n"
+                 'faults: [{ behaviour: crash, agents: "node[0..2]", at: 0s }]', "`stack: [consensus_client]`"),
                 ("agents: [{ group: member, count: 5, stack: [hierarchy_member] }]", "`stack: [job_owner]`"),
                 ("agents: [{ group: peer, count: 5, stack: [flood, gossip_peer], overlay: { k_out: { k: 2 } } }]",
                  "give `peer` a `workload`"),
@@ -153,6 +156,8 @@ class OpenWork(EvidenceTest):
                 ("ends early", OVERLOAD.replace("60/s", "120/s, duration: 5s"), "vacuous"),
                 ("is cut off", OVERLOAD.replace("60/s", "60/s, duration: 20s"), "vacuous"),
                 ("loses its quorum", OVERLOAD + 'faults: [{ behaviour: crash, agents: "replica[2..3]", at: 9200ms }]', "vacuous"),
+                ("stalls twice", OVERLOAD + 'faults: [{ behaviour: pause, agents: replica, from: 5s, until: 7s },\n'
+                                            '  { behaviour: crash, agents: "replica[0..2]", at: 9s }]', "vacuous"),
                 ("starves a client", OVERLOAD + 'faults: [{ link: loss, probability: 100%, senders: "client[0]" }]', "vacuous"),
                 ("is attacked", OVERLOAD + 'faults: [{ behaviour: delay, agents: "replica[0]", by: 300ms },\n'
                                            '  { behaviour: replay, agents: "replica[0]" }]', "vacuous"),

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 
 namespace conclave::oldest_work_test {
 
@@ -19,8 +20,8 @@ using Service = std::function<int(int owner, int offered_ms)>;
 constexpr int kUnservedMs = 1'000'000;
 
 /// Each of two owners offers a unit every 10 ms.
-bool serves_oldest(const Service& service) {
-  const auto units = [&](Time end, const WorkAccount::Visit& visit) {
+WorkAccount::Source units_of(const Service& service) {
+  return [service](Time end, const WorkAccount::Visit& visit) {
     for (int offered_ms = 0; offered_ms < 10'000; offered_ms += 10)
       for (const int owner : {0, 1}) {
         WorkUnit unit{.owner = agent(static_cast<std::uint32_t>(owner)), .offered = Time(milliseconds(offered_ms))};
@@ -28,7 +29,10 @@ bool serves_oldest(const Service& service) {
         visit(unit);
       }
   };
-  return serves_oldest_work(units, kEnd);
+}
+
+bool serves_oldest(const Service& service, std::optional<Time> last_fault = std::nullopt) {
+  return serves_oldest_work(units_of(service), kEnd, last_fault);
 }
 
 }  // namespace
@@ -50,6 +54,30 @@ TEST_CASE("oldest work: no owner is starved, and no unit is passed over") {
   CHECK_FALSE(serves_oldest(
       [](int owner, int offered_ms) { return owner == 0 || offered_ms < 1000 ? 5 * offered_ms + 1 : kUnservedMs; }));
   CHECK_FALSE(serves_oldest([](int, int offered_ms) { return offered_ms % 50 == 0 ? offered_ms + 1 : kUnservedMs; }));
+}
+
+TEST_CASE("oldest work: a stall before the last fault does not excuse one after it") {
+  const auto stalled = [](int, int offered_ms) {
+    return offered_ms < 1200 ? 5 * offered_ms + 1 : offered_ms < 1400 ? 5 * offered_ms + 2000 : kUnservedMs;
+  };
+  CHECK(serves_oldest(stalled, Time(milliseconds(5000))));
+  CHECK_FALSE(serves_oldest(stalled, Time(milliseconds(8800))));
+}
+
+TEST_CASE("oldest work: only a fault excuses lost units, and only single ones") {
+  const auto losing_one_in = [](int period_ms) -> Service {
+    return [period_ms](int, int offered_ms) { return offered_ms % period_ms == 0 ? kUnservedMs : 5 * offered_ms + 1; };
+  };
+  CHECK(serves_oldest(losing_one_in(1000), kStartOfRun));
+  CHECK_FALSE(serves_oldest(losing_one_in(1000)));
+  CHECK_FALSE(serves_oldest(losing_one_in(50), kStartOfRun));
+}
+
+TEST_CASE("oldest work: a throughput that collapses is no capacity") {
+  CHECK(keeps_its_throughput(units_of([](int, int offered_ms) { return 5 * offered_ms + 1; }), kEnd));
+  CHECK_FALSE(keeps_its_throughput(
+      units_of([](int, int offered_ms) { return offered_ms < 1000 ? 2 * offered_ms + 1 : 50 * offered_ms - 48'000; }),
+      kEnd));
 }
 
 }  // namespace conclave::oldest_work_test

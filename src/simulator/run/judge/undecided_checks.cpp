@@ -50,8 +50,8 @@ class UnfinishedService {
                     .offered = count_.offered,
                     .unrecovered_fault = fault,
                     .is_overloaded = is_overloaded,
-                    .is_served_at_capacity =
-                        is_overloaded && is_limited_by_capacity(*backlog) && serves_oldest_work(units(), end_)};
+                    .is_served_at_capacity = is_overloaded && is_limited_by_capacity(*backlog) &&
+                                             serves_oldest_work(units(), end_, last_fault())};
   }
 
  private:
@@ -72,11 +72,16 @@ class UnfinishedService {
     };
   }
 
-  /// Returns the onset of the last fault if work is open, and no later offer has completed.
-  std::optional<Time> unrecovered_fault() const {
+  std::optional<Time> last_fault() const {
     std::optional<Time> last;
     for (const FaultOnset& onset : work_.onsets)
       if (affects_instance(onset)) last = onset.time;
+    return last;
+  }
+
+  /// Returns the onset of the last fault if work is open, and no later offer has completed.
+  std::optional<Time> unrecovered_fault() const {
+    const std::optional<Time> last = last_fault();
     if (!last || !account_ || !work_.figures.undone.is_overdue) return std::nullopt;
 
     bool has_open = false, has_recovered = false;
@@ -98,8 +103,11 @@ class UnfinishedService {
     return left == work_.figures.never_offered.end() || left->second <= count_.offered / kRoundingParts;
   }
 
-  /// A Byzantine agent can fill a resource itself. Without a full resource, a lasting fault can be the limit.
+  /// A Byzantine agent can fill a resource itself. Without a full resource, the limit can be a lasting fault, or a
+  /// defect that has slowed the system down.
   bool is_limited_by_capacity(const SaturatedWork& backlog) const {
+    if (!backlog.has_full_resource && !keeps_its_throughput(units(), end_)) return false;
+
     return std::ranges::none_of(work_.onsets, [&](const FaultOnset& onset) {
       const bool is_attack = onset.agent != kNobody && !work_.roster.truthful(onset.agent);
       return affects_instance(onset) && (is_attack || (onset.until >= end_ && !backlog.has_full_resource));
