@@ -39,6 +39,25 @@ class Bounds(ConsensusTest):
         cut = {"link": "partition", "agents": "replica[0..1]", "from": "700ms", "until": "3s"}
         self.assertGreater(self.bound_s(group("pbft", 40, crash("2..5"), cut)), 2 * self.bound_s(group("pbft", 40)))
 
+    def test_it_allows_for_every_fault_that_fails_a_view(self):
+        for fault in ({"behaviour": "crash", "when": {"slot": 3}}, {"behaviour": "disk_stall", "at": "700ms"},
+                      {"behaviour": "clock_freeze", "from": "1ms"}):
+            with self.subTest(fault["behaviour"]):
+                content = group("pbft", 16, {**fault, "agents": "replica[0..4]"})
+                content["agents"][0].update(disk={}, pbft={"batch_delay": "5ms"})
+                self.complete(content)
+
+    def test_slow_clocks_stretch_it_only_if_a_quorum_needs_them(self):
+        def with_slow(agents):
+            return self.bound_s(group("pbft", 19, crash("0..2"), {"behaviour": "clock_drift", "rate": 0.1, "agents": agents}))
+
+        self.assertGreater(with_slow("replica"), 5 * with_slow("replica[10]"))
+
+    def test_it_allows_for_more_than_f_crashed_leaders_while_a_quorum_remains(self):
+        content = group("pbft", 10, crash("0..3"))
+        content["agents"][0]["pbft"] = {"f": 1}
+        self.complete(content)
+
     def test_raft_waits_for_the_first_election_timeouts_only(self):
         bound_s = self.bound_s(group("raft", 501, crash("leader")))
         self.assertLess(bound_s, 3 * self.bound_s(group("raft", 15, crash("leader"))))

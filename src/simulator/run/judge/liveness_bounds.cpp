@@ -410,9 +410,10 @@ Duration LivenessBounds::of_family(std::string_view family) const {
 }
 
 Duration LivenessBounds::longest_timer(std::string_view family, StableLeader stable) const {
-  Duration timer{};
+  Duration longest{};
   for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
     const GroupSection& group = scenario_.groups[i];
+    Duration timer{};
     for (const StackComponent& component : stack_components(group)) {
       const ComponentInfo& info = *component.info;
       const bool serves_all = info.kind == LayerKind::kName || info.family == kEveryFamily;
@@ -432,8 +433,9 @@ Duration LivenessBounds::longest_timer(std::string_view family, StableLeader sta
       }
       if (info.kind == ProtocolKind::kName) timer = std::max(timer, first_election_timeouts(scenario_, i, estimate_));
     }
+    longest = std::max(longest, repeated(timer, timer_slowdown(scenario_, i)));
   }
-  return timer;
+  return longest;
 }
 
 Duration LivenessBounds::network_round() const {
@@ -490,9 +492,11 @@ Duration LivenessBounds::leader_changes() const {
 
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
     const auto failed_views = promises_of(group.protocol).failed_views;
+    const std::uint64_t slowdown = timer_slowdown(scenario_, i);
     for (const Value* options : AgentOptions(estimate_, group).all(group.protocol)) {
-      worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
-      if (failed_views) worst = std::max(worst, std::min(failed_views(*options, views.count), backoff_most()));
+      worst = std::max(worst, repeated(timer_option(options, option), views.timeouts * slowdown));
+      if (!failed_views) continue;
+      worst = std::max(worst, std::min(repeated(failed_views(*options, views.count), slowdown), backoff_most()));
     }
   }
   return worst;
@@ -515,10 +519,11 @@ Duration LivenessBounds::slow_leader_changes() const {
     if (each <= timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout)) continue;
 
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
-    const std::uint64_t waits =
-        std::min(views.timeouts, std::uint64_t{2} * faulty_members(scenario_, scenario_.groups[i]));
+    const std::uint64_t faulty = std::max<std::uint64_t>(faulty_members(scenario_, scenario_.groups[i]), views.count);
+    const std::uint64_t waits = std::min(views.timeouts, 2 * faulty);
     const bool may_change = views.count > 0 || views.may_replace_honest_leader;
-    if (may_change) worst = std::max(worst, repeated(each, std::max<std::uint64_t>(waits, 2)));
+    if (may_change)
+      worst = std::max(worst, repeated(each, std::max<std::uint64_t>(waits, 2) * timer_slowdown(scenario_, i)));
   }
   return worst;
 }

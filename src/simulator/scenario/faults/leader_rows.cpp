@@ -1,13 +1,18 @@
 #include "simulator/scenario/faults/leader_rows.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
+#include <map>
 #include <numeric>
 #include <utility>
 #include <vector>
 
 #include "core/faults/fault_traits.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/host/clock_options.hpp"
 #include "core/leader_order.hpp"
+#include "core/quorum.hpp"
 #include "simulator/scenario/faults/link_leaders.hpp"
 #include "simulator/scenario/planned_times.hpp"
 
@@ -23,16 +28,40 @@ FailedViews doubling_views(std::uint64_t changes) {
   return {.count = changes, .timeouts = timeouts};
 }
 
+/// The number of replicas without which a quorum remains. A low `f` makes some quorums smaller.
+std::uint64_t spare_replicas(const GroupSection& group, QuorumRule rule) {
+  if (rule == QuorumRule::majority) return most_crashed(group.count);
+  const std::uint32_t most = most_faulty(group.count);
+  if (rule != QuorumRule::byzantine) return most;
+
+  const std::uint32_t f = option_in<std::uint32_t>(&group.protocol.options, "f").value_or(most);
+  return group.count - byzantine_quorum(group.count, std::min(f, most));
+}
+
+/// Only the segments of a stream and the errors of a sound clock are known to leave a leader in office.
+bool can_fail_view(const BehaviourFault& fault) {
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, fault.behaviour.name).fault;
+  return traits.kind != BenignFault::segments && !traits.sets_clock_error;
+}
+
+bool outlasts_run(const BehaviourFault& fault, const Scenario& scenario) {
+  return fault.behaviour.window.until >= Time(scenario.stop_at);
+}
+
 /// The replicas of one group that may fail as leaders.
 class FaultyLeaders {
  public:
-  FaultyLeaders(const Scenario& scenario, const Group& group, const ReplicaTraits& traits)
-      : group_(group), traits_(traits), by_rank_(group.agents.count) {
-    for (const AgentId id : group.agents) by_rank_[group.agents.rank(id)] = !scenario.roster.honest(id);
+  FaultyLeaders(const Scenario& scenario, std::size_t group_position)
+      : group_(scenario.roster.groups().at(group_position)),
+        traits_(traits_of(ProtocolKind::kName, group_.protocol).replica),
+        spare_(spare_replicas(scenario.groups.at(group_position), traits_.quorum)),
+        by_rank_(group_.agents.count) {
+    for (const AgentId id : group_.agents) by_rank_[group_.agents.rank(id)] = !scenario.roster.honest(id);
     for (const OutageSection& outage : scenario.outages) unidentified_ += !outage.until;
   }
 
-  /// Adds the leaders that a fault selects during the run, and any minority whose links have a lasting fault.
+  /// Adds the leaders that a fault selects during the run, any minority whose links have a lasting fault, and the
+  /// replicas that count as honest although they have a fault.
   void add_unmarked(const Scenario& scenario) {
     for (const BehaviourFault& fault : scenario.faults)
       unidentified_ += fault.leader_only && group_.agents.contains(fault.agents.front());
@@ -43,12 +72,24 @@ class FaultyLeaders {
       if (selects_leader && is_tolerated(count() + 1)) unidentified_++;
     }
 
+    // The further faults may spare their replicas, and no view change would help if they left no quorum.
+    if (!group_.stake) count_most_ = std::max(count(), spare_);
+    for (const BehaviourFault& fault : scenario.faults)
+      if (fault.has_suspects || outlasts_run(fault, scenario)) add_victims(fault);
+
     // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
     const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };
     if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 3;
+
+    // A bound has room for the period of a temporary fault, but not for the row of other leaders that it lengthens.
+    if (count() == 0) return;
+    for (const BehaviourFault& fault : scenario.faults)
+      if (!fault.has_suspects && !outlasts_run(fault, scenario)) add_victims(fault);
   }
 
-  std::uint64_t count() const { return static_cast<std::uint64_t>(std::ranges::count(by_rank_, true)) + unidentified_; }
+  std::uint64_t count() const { return std::min(candidates(), count_most_); }
+  /// True if the replicas without any fault form a quorum.
+  bool leave_sound_quorum() const { return !group_.stake && !has_common_fault_ && is_tolerated(candidates()); }
   std::uint64_t unlucky_leaders() const { return unlucky_leaders_; }
   bool exceed_fault_model() const { return !group_.stake && !is_tolerated(count()); }
 
@@ -86,7 +127,8 @@ class FaultyLeaders {
       return fault.probability.value() <= kHarmlessProbabilityMost;
     };
     return !traits_.rotates_leader && !traits_.rounds_per_slot && unidentified_ + unlucky_leaders_ == 0 &&
-           is_tolerated(count()) && scenario.outages.empty() && std::ranges::all_of(scenario.link_faults, is_harmless);
+           (count() == 0 || !has_common_fault_) && is_tolerated(count()) && scenario.outages.empty() &&
+           std::ranges::all_of(scenario.link_faults, is_harmless);
   }
 
   /// The number of views before the first honest leader. A protocol can count its views from 0 or from 1.
@@ -99,12 +141,13 @@ class FaultyLeaders {
     return std::max(row_from(0), row_from(1));
   }
 
-  /// A crashed replica is never elected, so all that crash at one time cost one election.
+  /// A crashed replica is never elected, so all that crash at one time cost one election. Those that crash at a step
+  /// of the protocol can each win one before.
   std::uint64_t most_elections(const Scenario& scenario) const {
     std::vector<bool> electable = by_rank_;
     std::uint64_t elections = unidentified_;
     for (const BehaviourFault& fault : scenario.faults) {
-      if (benign_fault(fault.behaviour.name) != BenignFault::stop || fault.leader_only) continue;
+      if (benign_fault(fault.behaviour.name) != BenignFault::stop || fault.leader_only || fault.has_suspects) continue;
       elections++;
       for (const AgentId id : fault.agents)
         if (group_.agents.contains(id)) electable[group_.agents.rank(id)] = false;
@@ -121,8 +164,25 @@ class FaultyLeaders {
 
   bool is_faulty(AgentId id) const { return group_.agents.contains(id) && by_rank_[group_.agents.rank(id)]; }
 
-  bool is_tolerated(std::uint64_t faulty) const {
-    return (traits_.quorum == QuorumRule::majority ? 2U : 3U) * faulty < group_.agents.count;
+  bool is_tolerated(std::uint64_t faulty) const { return faulty <= spare_; }
+
+  std::uint64_t candidates() const {
+    return static_cast<std::uint64_t>(std::ranges::count(by_rank_, true)) + unidentified_;
+  }
+
+  /// A fault of the whole group makes no leader worse than the next, unless a step of the protocol selects its victim.
+  void add_victims(const BehaviourFault& fault) {
+    if (fault.leader_only || !can_fail_view(fault)) return;
+
+    const auto is_member = [this](AgentId id) { return group_.agents.contains(id); };
+    if (std::cmp_less(std::ranges::count_if(fault.agents, is_member), group_.agents.count)) {
+      for (const AgentId id : fault.agents)
+        if (is_member(id)) by_rank_[group_.agents.rank(id)] = true;
+    } else if (fault.has_suspects) {
+      unidentified_++;
+    } else {
+      has_common_fault_ = true;
+    }
   }
 
   void add_if_tolerated(const LinkSide& side) {
@@ -157,7 +217,10 @@ class FaultyLeaders {
 
   const Group& group_;
   const ReplicaTraits& traits_;
+  std::uint64_t spare_;
   std::vector<bool> by_rank_;
+  std::uint64_t count_most_ = UINT64_MAX;
+  bool has_common_fault_ = false;
   std::uint64_t unidentified_ = 0;     ///< the number of further faulty leaders, whose ranks the scenario does not give
   std::uint64_t unlucky_leaders_ = 0;  ///< the number of honest leaders that may fail between two decisions
 };
@@ -167,7 +230,7 @@ class FaultyLeaders {
 FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position) {
   const Group& group = scenario.roster.groups().at(group_position);
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
-  FaultyLeaders faulty(scenario, group, traits);
+  FaultyLeaders faulty(scenario, group_position);
   if (faulty.exceed_fault_model()) return {};
 
   faulty.add_unmarked(scenario);
@@ -193,11 +256,35 @@ std::uint64_t electable_replicas(const Scenario& scenario, std::size_t group_pos
   const Group& group = scenario.roster.groups().at(group_position);
   if (group.plan) return 1;
 
-  FaultyLeaders faulty(scenario, group, traits_of(ProtocolKind::kName, group.protocol).replica);
+  FaultyLeaders faulty(scenario, group_position);
   faulty.add_unmarked(scenario);
   // If more replicas have faults than the group tolerates, either they take turns, or no election can succeed.
   const std::uint64_t tolerated = (group.agents.count - 1) / 2;
   return 1 + (faulty.count() > tolerated ? tolerated : tolerated - faulty.count());
+}
+
+std::uint64_t timer_slowdown(const Scenario& scenario, std::size_t group_position) {
+  constexpr double kSlowdownMost = 1e6;
+  const Group& group = scenario.roster.groups().at(group_position);
+
+  // The rates of one agent's faults multiply. The timers of a frozen clock never expire, so no bound waits for them.
+  std::map<AgentId, double> by_agent;
+  double most = 1;
+  for (const BehaviourFault& fault : scenario.faults) {
+    if (!is_clock_fault(fault.behaviour.name) || !outlasts_run(fault, scenario)) continue;
+    const double rate = clock_change(fault.behaviour).rate.value();
+    if (rate <= 0 || rate >= 1) continue;
+    for (const AgentId id : fault.agents)
+      if (group.agents.contains(id)) most = std::max(most, by_agent.try_emplace(id, 1.0).first->second /= rate);
+  }
+  if (by_agent.empty()) return 1;
+
+  if (!traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout.empty() && !group.plan) {
+    FaultyLeaders faulty(scenario, group_position);
+    faulty.add_unmarked(scenario);
+    if (faulty.leave_sound_quorum()) return 1;
+  }
+  return static_cast<std::uint64_t>(std::llround(std::min(most, kSlowdownMost)));
 }
 
 }  // namespace conclave

@@ -23,4 +23,8 @@ FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_
 /// get only those of replicas that are no further than itself. It is at least 1.
 std::uint64_t electable_replicas(const Scenario& scenario, std::size_t group_position);
 
+/// How many times as long the timers of the group take under permanent faults of its clocks, to the nearest integer. It
+/// is 1 for replicas that have a quorum without faults, because the slow ones then count as faulty leaders.
+std::uint64_t timer_slowdown(const Scenario& scenario, std::size_t group_position);
+
 }  // namespace conclave
