@@ -12,7 +12,10 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <functional>
+#include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -43,6 +46,8 @@ namespace {
 constexpr auto kBurstMax = static_cast<std::uint32_t>(kEffectsPerStepMax / 2);
 /// Earlier messages that one can require.
 constexpr std::size_t kRecentMax = 8;
+/// No buffer holds more answers than this.
+constexpr double kAnswersMax = UINT32_MAX;
 
 class Traffic final : public Protocol {
  public:
@@ -116,26 +121,14 @@ class Traffic final : public Protocol {
   }
 
   static std::vector<MessageFlow> flows(const Options& options, const Deployment& deployment) {
-    const AgentRange own = deployment.group.agents, to = target(options, deployment)->agents;
-    // Senders that take turns among another group all begin with its first member.
-    const bool in_step = options.pattern == TrafficPattern::turn && to != own;
-    const Addressing unicast = in_step ? Addressing::one : Addressing::spread;
-    const Addressing addressing = options.pattern == TrafficPattern::all ? Addressing::all : unicast;
+    std::vector<MessageFlow> all = first_messages(options, deployment);
+    if (options.answers == Probability()) return all;
 
-    std::vector<MessageFlow> all{workload_flow(deployment, to, addressing)};
-    all.front().burst = options.burst;
-
-    // Every member may answer the same message.
-    MessageFlow own_messages{own, to, addressing, options.payload.bytes};
-    if (options.answers != Probability()) all.push_back(own_messages);
-
-    if (!options.poisson) return all;
-    own_messages.most_within = [own, interval = *options.poisson, each = options.messages](Duration window) {
-      const double mean = own.count * seconds(window) / seconds(interval);
-      const double planned = own.count * static_cast<double>(each);
-      return static_cast<std::uint64_t>(std::min({std::ceil(mean + 3 * std::sqrt(mean)) + 1, planned, 1e18}));
-    };
-    all.push_back(own_messages);
+    MessageFlow answers = all.front();
+    answers.payload_bytes = options.payload.bytes;
+    answers.burst = 1;
+    answers.most_within = answers_within(deployment);
+    all.push_back(std::move(answers));
     return all;
   }
 
@@ -183,6 +176,86 @@ class Traffic final : public Protocol {
   static const Group* target(const Options& options, const Deployment& deployment) {
     if (options.to.empty()) return deployment.roster.find(deployment.group.name);
     return deployment.roster.find(options.to);
+  }
+
+  /// The flows that are no answers. The first is that of the workload.
+  static std::vector<MessageFlow> first_messages(const Options& options, const Deployment& deployment) {
+    const AgentRange own = deployment.group.agents, to = target(options, deployment)->agents;
+    // Senders that take turns among another group all begin with its first member.
+    const bool in_step = options.pattern == TrafficPattern::turn && to != own;
+    const Addressing unicast = in_step ? Addressing::one : Addressing::spread;
+    const Addressing addressing = options.pattern == TrafficPattern::all ? Addressing::all : unicast;
+
+    std::vector<MessageFlow> all{workload_flow(deployment, to, addressing)};
+    all.front().burst = options.burst;
+    if (!options.poisson) return all;
+
+    MessageFlow own_messages{own, to, addressing, options.payload.bytes};
+    own_messages.most_within = [own, interval = *options.poisson, each = options.messages](Duration window) {
+      const double mean = own.count * seconds(window) / seconds(interval);
+      const double planned = own.count * static_cast<double>(each);
+      return static_cast<std::uint64_t>(std::min({std::ceil(mean + 3 * std::sqrt(mean)) + 1, planned, 1e18}));
+    };
+    all.push_back(own_messages);
+    return all;
+  }
+
+  /// The options of all groups with this protocol, by their names.
+  using OptionsByGroup = std::map<std::string, Options>;
+
+  static OptionsByGroup options_by_group(const Deployment& deployment) {
+    OptionsByGroup all;
+    Diagnostics reported_by_component;
+    for (const Group& group : deployment.roster.groups()) {
+      if (group.protocol != deployment.group.protocol) continue;
+      Options& options = all[group.name];
+      if (const Value* resolved = deployment.estimate.options(group.name, group.protocol))
+        Options::params().read(*resolved, &options, reported_by_component);
+      if (options.to.empty()) options.to = group.name;
+    }
+    return all;
+  }
+
+  /// The mean number of answers that the deployment's group writes because of one first message of `source`.
+  static double answers_per_message(const Options& source, const OptionsByGroup& groups, const Deployment& deployment) {
+    constexpr std::uint32_t kGenerationsFollowed = 256;
+    const Options* writer = &source;
+    double written = 1, own = 0;
+    for (std::uint32_t generation = 1; generation <= kGenerationsFollowed; generation++) {
+      const auto reader = groups.find(writer->to);
+      if (reader == groups.end() || generation >= reader->second.generations) return own;
+
+      const std::uint32_t readers = deployment.roster.find(writer->to)->agents.count;
+      const double copies = writer->pattern == TrafficPattern::all ? readers : 1;
+      writer = &reader->second;
+      written = std::min(written * copies * writer->answers.value(), kAnswersMax);
+      if (written <= 0) return own;
+      if (reader->first == deployment.group.name) own += written;
+    }
+
+    // The rest of a longer chain is taken to keep its width.
+    return own > 0 ? own + written * (writer->generations - kGenerationsFollowed) : 0;
+  }
+
+  /// MessageFlow::most_within for the answers of the deployment's group. Every member may answer the same message.
+  static std::function<std::uint64_t(Duration)> answers_within(const Deployment& deployment) {
+    const OptionsByGroup groups = options_by_group(deployment);
+    std::vector<std::pair<MessageFlow, double>> causes;
+    for (const auto& [name, options] : groups) {
+      const double each = answers_per_message(options, groups, deployment);
+      if (each <= 0) continue;
+      const Group& group = *deployment.roster.find(name);
+      const Deployment source{
+          .roster = deployment.roster, .group = group, .self = group.agents.first, .estimate = deployment.estimate};
+      for (const MessageFlow& flow : first_messages(options, source))
+        causes.emplace_back(flow, each * static_cast<double>(flow.burst));
+    }
+
+    return [causes = std::move(causes), members = deployment.group.agents.count](Duration window) {
+      double answers = 0;
+      for (const auto& [flow, each] : causes) answers += each * static_cast<double>(flow.most_within(window));
+      return std::max<std::uint64_t>(static_cast<std::uint64_t>(std::min(std::ceil(answers), kAnswersMax)), members);
+    };
   }
 
   void wait(const View& view, Outbox& out) {

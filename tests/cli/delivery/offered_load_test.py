@@ -37,6 +37,14 @@ agents:
   - { group: b, stack: [at_most_once, traffic] }
 faults: [{ link: reorder, probability: 20%, spread: 50ms }]
 """
+ANSWERED = """\
+agents:
+  - { group: a, stack: [at_most_once, traffic], traffic: { to: b, pattern: all }, workload: { requests: 100, every: 100us } }
+  - { group: b, count: 40, stack: [at_most_once, traffic], traffic: { to: hub, answers: 100% } }
+  - { group: hub, stack: [at_most_once, traffic], traffic: { to: sink, answers: 100% } }
+  - { group: sink, stack: [at_most_once, traffic] }
+faults: [{ link: reorder, probability: 20%, spread: 300ms }]
+"""
 LOSSY_STREAM = """\
 agents:
   - { group: a, stack: [fifo, traffic], traffic: { to: b }, workload: { requests: 30000, rate: 50000/s } }
@@ -93,6 +101,9 @@ class Buffers(LoadTest):
 
     def test_overtaken_messages_are_delivered(self):
         self.assert_complete(OVERTAKEN, 3000)
+
+    def test_answers_are_delivered(self):
+        self.assertEqual(3 * 4000, self.simulate(ANSWERED)["outcome"]["delivery"]["delivered"])
 
     def test_concurrent_broadcasts_are_delivered(self):
         self.assert_complete(BROADCASTS, 4400)
