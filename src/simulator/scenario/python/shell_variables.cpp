@@ -4,8 +4,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
 
@@ -42,6 +44,39 @@ std::string with_each_replaced(std::string text, const std::string& old_part, co
   return text;
 }
 
+/// Escapes the value as Python's `repr` does between these quotes, for a `str` or for `bytes`.
+std::string as_in_repr(std::string_view value, char quote, bool is_bytes) {
+  constexpr std::string_view kControls = "\n\r\t", kLetters = "nrt";
+  std::string escaped;
+  for (const char c : value) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (const std::size_t at = kControls.find(c); at != std::string_view::npos) {
+      escaped += {'\\', kLetters[at]};
+    } else if (byte < 0x20 || byte == 0x7f || (is_bytes && byte > 0x7f)) {
+      escaped += fmt::format("\\x{:02x}", byte);
+    } else {
+      if (c == '\\' || c == quote) escaped += '\\';
+      escaped += c;
+    }
+  }
+  return escaped;
+}
+
+std::string as_in_json(const std::string& value, bool is_ascii) {
+  const std::string quoted = nlohmann::json(value).dump(-1, ' ', is_ascii, nlohmann::json::error_handler_t::replace);
+  return quoted.substr(1, quoted.size() - 2);
+}
+
+/// Returns each form that the value has within a string literal, after the name of this encoding.
+std::array<std::pair<std::string, std::string>, 6> forms_in_literals(const std::string& value) {
+  return {{{":repr", as_in_repr(value, '\'', false)},
+           {":quoted", as_in_repr(value, '"', false)},
+           {":bytes", as_in_repr(value, '\'', true)},
+           {":quoted_bytes", as_in_repr(value, '"', true)},
+           {":json", as_in_json(value, true)},
+           {":utf8_json", as_in_json(value, false)}}};
+}
+
 /// Returns each form in which a text can hold the value, after the reference that stands for this form.
 std::vector<std::pair<std::string, std::string>> forms_of_value(const std::string& name, const std::string& value) {
   const auto reference = [&](std::string_view encoding) { return fmt::format("${{{}{}}}", name, encoding); };
@@ -50,11 +85,19 @@ std::vector<std::pair<std::string, std::string>> forms_of_value(const std::strin
   std::string normal = std::filesystem::path(value).lexically_normal();
   if (normal.ends_with('/')) normal.pop_back();
 
-  return {{reference(""), value},
-          {reference(":query"), as_in_url(value, "-._~", "+")},
-          {reference(":path"), as_in_url(value, "-._~/", "%20")},
-          {reference(":segment"), as_in_url(value, "-._~", "%20")},
-          {reference(":normal"), normal}};
+  std::vector<std::pair<std::string, std::string>> forms = {{reference(""), value},
+                                                            {reference(":query"), as_in_url(value, "-._~", "+")},
+                                                            {reference(":path"), as_in_url(value, "-._~/", "%20")},
+                                                            {reference(":segment"), as_in_url(value, "-._~", "%20")},
+                                                            {reference(":normal"), normal}};
+
+  // A value is escaped twice if an exception or a log quotes a JSON text.
+  for (const auto& [inner, once] : forms_in_literals(value)) {
+    if (once == value) continue;
+    forms.emplace_back(reference(inner), once);
+    for (const auto& [outer, twice] : forms_in_literals(once)) forms.emplace_back(reference(inner + outer), twice);
+  }
+  return forms;
 }
 
 }  // namespace
