@@ -224,6 +224,7 @@ struct Store::Parts {
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
   bool has_whole_results = false;
   bool has_announced_wait = false;
+  bool is_marked_open = false;        ///< See mark_open().
   std::int64_t last_earlier_run = 0;  ///< the highest ID of a run when the file was opened
 
   /// Runs `work`, and tells its errors in terms of the file.
@@ -328,6 +329,7 @@ struct Store::Parts {
     const int flags = writing ? SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE : SQLite::OPEN_READONLY;
     database.emplace(file.string(), flags, kBusyMs);
     if (writing && !is_empty()) check_schema(false);  // before anything is written to a file of another program
+    report_missing_log();
     if (writing) {
       const bool is_shared = is_network_file_system(file.parent_path());
       after_readers([&] { database->exec(is_shared ? "PRAGMA journal_mode=DELETE" : "PRAGMA journal_mode=WAL"); });
@@ -354,6 +356,31 @@ struct Store::Parts {
     last_earlier_run = database->execAndGet("SELECT coalesce(max(id), 0) FROM runs").getInt64();
   }
 
+  bool uses_log() const { return database->execAndGet("PRAGMA journal_mode").getString() == "wal"; }
+
+  /// A kill can fall between a commit and its checkpoint, so the file itself says that a sweep has it open.
+  void mark_open() {
+    if (is_marked_open || !uses_log()) return;
+    set_meta("open", "yes");
+    is_marked_open = true;
+  }
+
+  void report_missing_log() const {
+    static fs::path reported;  // A command can open its database several times.
+    if (file == reported || pragma("application_id") != kApplicationId || !uses_log()) return;
+    if (!database->tableExists("meta") || meta("open").empty()) return;
+
+    std::error_code missing;
+    const char* log = sqlite3_filename_wal(sqlite3_db_filename(database->getHandle(), "main"));
+    if (fs::file_size(log, missing) > 0 && !missing) return;
+
+    reported = file;
+    fmt::print(stderr,
+               "conclave: note: {0}: its sweep was killed or still running, so the latest runs can be missing without "
+               "{0}-wal; copy that file with it, or run the sweep again\n",
+               file.string());
+  }
+
   void migrate() {
     transact([&] {
       database->exec(kNotes);
@@ -370,7 +397,7 @@ struct Store::Parts {
         database->exec(fmt::format("PRAGMA application_id={}; PRAGMA user_version={}", kApplicationId, kStoreSchema));
       });
     }
-    if (is_empty() && database->execAndGet("PRAGMA journal_mode").getString() == "wal")
+    if (is_empty() && uses_log())
       throw StoreError(
           fmt::format("{0}: this database is empty without its write-ahead log; copy {0}-wal with it", file.string()));
     if (pragma("application_id") != kApplicationId)
@@ -672,6 +699,7 @@ Store::~Store() {
   // The log is found by its name, and may now belong to the file that has replaced this one.
   if (std::error_code failed; parts_->has_moved() && fs::exists(parts_->file, failed)) return;
   try {  // without the log, the file alone holds everything, and can be read where nothing can be written
+    if (parts_->is_marked_open) parts_->database->exec("DELETE FROM meta WHERE name = 'open'");
     parts_->database->exec("PRAGMA journal_mode=DELETE");
   } catch (const SQLite::Exception&) {  // somebody is reading: it stays as it is, which is as good
   }
@@ -786,7 +814,10 @@ std::string Store::version() const {
 }
 
 void Store::checkpoint() {
-  parts_->guarded([&] { parts_->database->exec("PRAGMA wal_checkpoint(PASSIVE)"); });
+  parts_->guarded([&] {
+    parts_->mark_open();
+    parts_->database->exec("PRAGMA wal_checkpoint(PASSIVE)");
+  });
 }
 
 void Store::require_file() {
