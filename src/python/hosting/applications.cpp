@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/hash.hpp"
@@ -49,6 +50,22 @@ std::string read_application(const Value& options) {
   }
 }
 
+/// Removes the folder. A name that ends with `*` stands for all that begin like it.
+void remove_matching_folders(const std::filesystem::path& pattern) {
+  std::error_code ignored;
+  std::string_view prefix = pattern.native();
+  if (!prefix.ends_with('*')) {
+    std::filesystem::remove_all(pattern, ignored);
+    return;
+  }
+
+  prefix.remove_suffix(1);
+  std::error_code failed;
+  for (std::filesystem::directory_iterator entry(pattern.parent_path(), failed), end; !failed && entry != end;
+       entry.increment(failed))
+    if (entry->path().native().starts_with(prefix)) std::filesystem::remove_all(entry->path(), ignored);
+}
+
 /// The interpreter is never finalised, so Python cannot do this itself.
 void remove_at_exit(std::string folder) {
   static std::vector<std::string> removed;
@@ -58,8 +75,7 @@ void remove_at_exit(std::string folder) {
   const auto remove_folders = [] {
     if (::getpid() != first_process) return;
     run_unconfined([] {
-      std::error_code ignored;
-      for (const std::string& each : removed) std::filesystem::remove_all(each, ignored);
+      for (const std::string& each : removed) remove_matching_folders(each);
     });
   };
   std::atexit(remove_folders);
