@@ -189,7 +189,7 @@ class SameResult(Commands):
     def test_untested(self):
         own = self.compare("untested", states=["vacuous"] * 2, warnings=["incomplete_work"])
         for command, console in self.consoles().items():
-            verdicts = console.split("expect: {")[0] if command.startswith("test") else console  # The line to copy has the word too.
+            verdicts = console.split("expect: {")[0] if command.startswith("test") else console  # without the line to copy
             self.assertEqual(4 if "--seeds 2" in command else 2, verdicts.count("untested"), command)
         self.assertIn(self.printed("shrink", "s.yaml")["check"], [each[0] for each in own.failures])
         self.assertEqual([True, True], [each["vacuous"] for each in self.printed("run", "s.yaml")["cause_test"]["checks"]])
