@@ -300,7 +300,10 @@ class Checker(GossipTest):
         content = scenario(peers(11, "flood", overlay=RING, gossip_peer={"messages": 2}), stop_at="15s",
                            faults=[{"link": "loss", "from": "500ms"}], checks=[{"coverage": {"within": "20s"}}])
         self.assertIn("had stopped spreading at 1.00", self.detail(content, CHECK_FAILED))
-        self.assertIn("bound of 20 s ends after the run", str(self.simulate(content | {"stop_at": "2s"})["warnings"]))
+        short = self.simulate(content | {"stop_at": "2s"}, CHECK_FAILED)
+        self.assertIn("bound of 20 s ends after the run", str(short["warnings"]))
+        self.assertEqual("vacuous", short["checks"][0]["state"])
+        self.assertIn("`stop_at: 22s` would decide the check", short["checks"][0]["detail"])
         content["faults"] = [{"link": "slow", "by": "16s", "from": "500ms", "until": "1001ms"}]
         self.assertIn("1 message was published too late", self.detail(content, OK))
 
