@@ -163,7 +163,7 @@ class DerivedEnd(ShortScenario):
         self.assertEqual(("fail", "violated"), states(report)["membership_accuracy"])
 
     def test_it_waits_until_open_work_is_overdue(self):
-        halted = consensus(faults=[crash("node[0..1]", "1200ms")])
+        halted = consensus(faults=[{"link": "partition", "between": ["node[0..1]", "node[2..3]"], "from": "1200ms"}])
         for scenario, bound in ((halted, 10), ({**halted, "checks": [{"progress": {"within": "40s"}}]}, 40)):
             report = self.simulate(scenario, code=CHECK_FAILED)
             self.assertEqual(("fail", "violated"), states(report)["progress"])
@@ -226,7 +226,7 @@ class PromisedChecks(ShortScenario):
 
     def test_bounds_follow_timers_and_temporary_faults(self):
         self.simulate(consensus("pbft"), "--set=agents.node.pbft.view_timeout=7s")
-        self.assertIn("within: 70s", self.stored())
+        self.assertIn("within: 35s", self.stored())
         cut = {"link": "partition", "between": ["node", "client"], "from": "1s", "until": "31s"}
         self.simulate(consensus("pbft", faults=[cut]))
         self.assertIn("within: 110s", self.stored())
