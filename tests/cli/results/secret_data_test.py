@@ -113,6 +113,33 @@ class SecretData(ApplicationTest):
             self.assertIn("?key=$API_KEY", (self.folder / file).read_text())
             self.assertNotIn(SECRET, (self.folder / file).read_text())
 
+    def test_an_escaped_value_is_concealed_too(self):
+        self.environment = {"API_KEY": f"ä\\'\n{SECRET}"}
+        self.application("""
+            import json, os, pathlib
+            key = os.environ["API_KEY"]
+            for number, text in enumerate((repr(key), repr(key + '"'), json.dumps(key), repr(key.encode()), repr(json.dumps(key)))):
+                pathlib.Path(str(number)).write_text(text)
+            """, options="environment: [API_KEY]")
+        self.assertEqual([], self.files_with_secret())
+
+        self.application("import os\n{}[os.environ['API_KEY']]", options="environment: [API_KEY]")
+        self.expect(CHECK_FAILED, self.conclave("run", "run.yaml", "--out=out", environment=self.environment))
+        self.assertNotIn(SECRET, (self.folder / "out/verdict.json").read_text())
+
+    def test_a_compressed_file_with_a_value_is_not_kept(self):
+        self.environment = {"API_KEY": SECRET}
+        self.application("""
+            import gzip, os, pathlib, zipfile
+            text = os.environ["API_KEY"].encode() * 9
+            for name, content in (("whole", gzip.compress(text)), ("cut", gzip.compress(text)[:-4]), ("fine", gzip.compress(b"1"))):
+                pathlib.Path(name).write_bytes(content)
+            with zipfile.ZipFile("archive", "w", zipfile.ZIP_DEFLATED) as archive:
+                archive.writestr("log", text)
+            """, options="environment: [API_KEY]")
+        self.output("--out=out")
+        self.assertEqual(["fine"], self.files(self.folder / "out/outputs/node-0/home"))
+
     def test_a_file_that_is_named_after_a_variable_is_not_kept(self):
         self.environment = {"API_KEY": SECRET}
         self.application("""

@@ -25,6 +25,7 @@ from .._interpreter._reads import Question
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
+from ._packed_files import may_pack_shell_value
 from ._stubs import make_stub, real_entry_in, real_entry_of, target_of
 from ._whole_files import keeping_times
 
@@ -201,11 +202,11 @@ class Mirror:
     def holds_data(self, path: str) -> bool:
         """Whether a written file stems from one of the user's files, by its present path or by its first one.
 
-        The logs of a database belong to it.
+        The logs of a database belong to it. A compressed file with a value from the shell counts too.
         """
         copies = [each for each in (path, self.first_path_of(path)) if each.startswith(self.top + os.sep)]
         originals = {each.removeprefix(self.top).removesuffix(end) for each in copies for end in ("", *_SQLITE_LOGS)}
-        return any(map(os.path.isfile, originals))
+        return any(map(os.path.isfile, originals)) or may_pack_shell_value(path)
 
     def prepare_read(self, path: str) -> None:
         """Lists the real file for the result folder. A small one is copied, so that its locks are the agent's own."""
