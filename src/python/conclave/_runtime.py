@@ -1,6 +1,7 @@
 """The functions that the simulator calls. Nothing else imports this module."""
 
 import collections
+import contextlib
 import functools
 import gc
 import importlib
@@ -25,7 +26,7 @@ from ._interpreter._library import Library, active_counters
 from ._interpreter._shared_variables import after_step as after_inspected_step, before_step as before_inspected_step
 from ._loop._busy_waits import examine_clock_reading
 from ._loop._completions import call_durably
-from ._native import PACKAGE_FOLDER
+from ._native import PACKAGE_FOLDER, native
 from ._net import _origins
 from ._net._keepalive import set_run_length
 from ._stdlib import _blocking, _determinism, _http_clients
@@ -38,6 +39,8 @@ _padding: list[bytes] = []
 
 def start() -> None:
     sys.path.remove(os.path.dirname(PACKAGE_FOLDER))
+    with contextlib.suppress(OSError, UnicodeError):  # A run that needs the temporary folder reports its problems.
+        native.remove_at_exit(os.path.join(os.path.abspath(os.environ.get("TMPDIR") or "/tmp"), f"{_open_files.COMMAND_PREFIX}*"))
     _debugging.install()
     sys.meta_path.insert(0, _imports.finder)
 

@@ -22,10 +22,12 @@ class DamagedWork(CliTest):
         self.write("app.py", "import time\nwhile True: time.sleep(1)\n")
         self.write("app.yaml", "agents: [{ group: app, stack: [python_application], python_application: { run: app.py } }]\n"
                                "stop_at: 2000h\n")
+        self.write("sweep.yaml", "scenario: app.yaml\n")
         temporary = self.folder / "tmp"
         temporary.mkdir()
         for *command, begun in (["diff", "s.yaml", "s.yaml", ".0.partial-*"], ["waits", "s.yaml", ".0.partial-*"],
-                                ["report", "app.yaml", "conclave-application-*"]):
+                                ["report", "app.yaml", "conclave-application-*"],
+                                ["sweep", "run", "sweep.yaml", "--db=tmp/sweep.sqlite", "conclave-application-*/lock"]):
             with self.subTest(command[0]):
                 process = subprocess.Popen([PROGRAM, *command], cwd=self.folder, env=clean_environment({"TMPDIR": str(temporary)}),
                                            stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True)
@@ -33,7 +35,8 @@ class DamagedWork(CliTest):
                 wait_until(lambda: any(temporary.rglob(begun)), "the run to begin")
                 os.killpg(process.pid, signal.SIGINT)
                 self.assertEqual(INTERRUPTED, process.wait(TIME_LIMIT_S))
-                self.assertEqual(["app.py", "app.yaml", "s.yaml", "tmp"], self.files())
+                (temporary / "sweep.sqlite").unlink(missing_ok=True)
+                self.assertEqual(["app.py", "app.yaml", "s.yaml", "sweep.yaml", "tmp"], self.files())
 
     def test_half_a_trace_is_refused(self):
         self.run_json(self.write("s.yaml"), "--out", "whole")

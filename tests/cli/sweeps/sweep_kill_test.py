@@ -116,6 +116,8 @@ class Kill(Sweeps):
         run.wait()
         shutil.copy(self.folder / "results/sweep.sqlite", self.folder / "copy.sqlite")
         self.assertEqual({"ok": 1}, self.status("copy.sqlite")["by_status"])
+        self.assertIn("copy.sqlite-wal", self.conclave("sweep", "status", "copy.sqlite").stderr)
+        self.assertEqual("", self.conclave("sweep", "status", "results/sweep.sqlite").stderr)
 
         self.run_sweep("--where", "stop_at < 1s")
         self.assertEqual(["sweep.sqlite"], self.files(self.folder / "results"))

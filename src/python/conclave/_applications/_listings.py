@@ -4,8 +4,8 @@ import enum
 import functools
 import os
 
+from .._interpreter._open_files import TEMPORARY_PREFIX
 from .._native import native
-from ._root_folder import _PREFIX
 
 
 class Role(enum.IntEnum):
@@ -20,7 +20,7 @@ class Role(enum.IntEnum):
 def entries_of(folder: str) -> dict[str, Role]:
     """Sorted by name, and without outputs and the temporary folders of runs. Empty if the folder cannot be listed."""
     try:
-        names = sorted(name for name in os.listdir(folder) if not name.startswith(_PREFIX))
+        names = sorted(name for name in os.listdir(folder) if not name.startswith(TEMPORARY_PREFIX))
     except OSError:
         return {}
     roles = {name: Role(native.role_in_folder(os.fsencode(os.path.join(folder, name)))) for name in names}

@@ -1,7 +1,7 @@
 """A temporary folder that holds the folders of one execution's Python code, or the spare copies of one command.
 
-A process that is killed, as the workers of a search can be, cannot remove it. So each one is locked while it is in use, and the
-next execution removes those whose lock is free.
+A process that is killed, as the workers of a search can be, cannot remove it. The command does that when it ends. If the command is
+killed too, the folder stays. So each one is locked while it is in use, and the next execution removes the others.
 """
 
 import contextlib
@@ -14,7 +14,6 @@ from typing import Iterator
 from .._interpreter import _machine, _open_files
 from .._native import native
 
-_PREFIX = "conclave-application-"
 _LOCK = "lock"
 
 
@@ -34,7 +33,7 @@ class RootFolder:
     def __init__(self) -> None:
         parent = os.path.realpath(os.environ.get("TMPDIR") or "/tmp")
         _remove_abandoned(parent)
-        self.path = tempfile.mkdtemp(prefix=_PREFIX, dir=parent)
+        self.path = tempfile.mkdtemp(prefix=_open_files.COMMAND_PREFIX, dir=parent)
 
         unpublished = os.path.join(self.path, "new_lock")  # no other process may find the lock before it is held
         self._lock = os.open(unpublished, os.O_RDONLY | os.O_CREAT, 0o600)
@@ -76,7 +75,7 @@ execution_root = _ExecutionRoot()
 def _remove_abandoned(parent: str) -> None:
     with contextlib.suppress(PermissionError):  # a folder can be writable without being readable
         for name in os.listdir(parent):
-            if name.startswith(_PREFIX):
+            if name.startswith(_open_files.TEMPORARY_PREFIX):
                 _remove_unless_locked(os.path.join(parent, name))
 
 

@@ -3,6 +3,7 @@
 import contextlib
 import functools
 import os
+import posix
 import sys
 from typing import Any, Callable, Iterator
 
@@ -13,6 +14,8 @@ from ._reads import Question
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
 MIRROR_NAME = "files"  # within the folder of an application
+TEMPORARY_PREFIX = "conclave-application-"
+COMMAND_PREFIX = f"{TEMPORARY_PREFIX}{posix.urandom(6).hex()}-"  # begins the temporary folders of this process and its forks
 private_folder = "//"  # holds the folders of applications; no path begins with the default
 application: Any = None  # the FileAccess of the process that is running
 file_guard: Any = None  # the FileAccess that protects the real files from that process, from other components or from an import
