@@ -14,6 +14,7 @@ import types
 from typing import Any, Callable, NamedTuple
 
 from .._interpreter import _open_files
+from .._interpreter._imports import after_import
 from .._interpreter._path_changes import PATH_EVENTS, WRITING_FLAGS
 from . import _mirror_calls
 
@@ -38,6 +39,7 @@ _PATHS = {
 }
 # These modules keep some of the functions in variables, in classes or as the defaults of parameters.
 _KEEPING_MODULES = ("tempfile", "pathlib", "glob", "shutil", "tarfile", "bz2", "tokenize")
+_DBM_FLAGS = {"w": os.O_RDWR, "c": os.O_RDWR | os.O_CREAT, "n": os.O_RDWR | os.O_CREAT | os.O_TRUNC}
 
 
 @functools.cache
@@ -53,6 +55,9 @@ def install() -> None:
     replaced[id(io.open)] = builtins.open = _replace(io, "open", io.open, _open_file)
     for name in ("stat", "listdir"):  # for importlib
         _replace(posix, name, getattr(posix, name), redirections[name])
+
+    for name in ("dbm.ndbm", "dbm.gnu"):
+        after_import(name, _redirect_dbm)
 
     for name in _KEEPING_MODULES:
         if name in sys.modules:
@@ -131,3 +136,19 @@ def _open_file(original: Callable[..., Any], /, file: Any, mode: Any = "r", *arg
         buffer = getattr(opened, "buffer", opened)
         getattr(buffer, "raw", buffer).name = os.fspath(file)
     return opened
+
+
+def _redirect_dbm(module: Any) -> None:
+    """Its compiled code adds suffixes to the name, and opens the files without an audit event."""
+    is_berkeley = getattr(module, "library", "") == "Berkeley DB"
+    suffixes = ("",) if module.__name__ == "dbm.gnu" else (".db",) if is_berkeley else (".pag", ".dir")
+
+    def open_copy(original: Callable[..., Any], file: Any, flag: str = "r", /, *arguments: Any) -> Any:
+        flags, name = _DBM_FLAGS.get(flag[:1], os.O_RDONLY), file
+        for suffix in suffixes:
+            if copy := _open_files.file_guard.copy_of(os.fsdecode(file) + suffix, None, flags != os.O_RDONLY):
+                _open_files.file_guard.audit("open", (copy, None, flags))
+                name = copy.removesuffix(suffix)
+        return original(name, flag, *arguments)
+
+    _replace(module, "open", module.open, open_copy)
