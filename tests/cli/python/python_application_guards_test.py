@@ -356,6 +356,35 @@ class WithKernelGuards(WithCompiledPackages, GuardTest):
         self.assertRaises(BlockingIOError, sink.accept)
 
 
+class FilesOfProtocols(GuardTest):
+    def run_agents(self, code, on_start, count=2, more=""):
+        self.protocol("import pathlib, shelve", on_start)
+        self.write("run.yaml", f"python: [mine.py]\nagents: [{{ group: node, count: {count}, stack: [mine] }}]\n"
+                               f"stop_at: 1s\n{more}")
+        return self.command(code, "run", "run.yaml").stdout
+
+    def test_an_agent_must_not_read_what_another_has_written(self):
+        for on_start in ("open('a').read() if self.id else pathlib.Path('a').write_text('1')",
+                         "open('a').read() if self.id else (pathlib.Path('b').write_text('1'), os.rename('b', 'a'))",
+                         "sqlite3.connect('a').executescript('CREATE TABLE IF NOT EXISTS t (x)')"):
+            self.assertRegex(self.run_agents(CHECK_FAILED, on_start), r"(?s)shared_variable.*`a`")
+
+    def test_a_life_must_not_read_what_an_earlier_one_has_written(self):
+        on_start = "open('a').read() if self.now else pathlib.Path('a').write_text('1')"
+        fault = "faults: [{ behaviour: crash_recover, agents: node, at: 100ms, lasts: 100ms, state: lost }]"
+        self.assertRegex(self.run_agents(CHECK_FAILED, on_start, 1, fault), r"(?s)shared_variable.*`a`")
+
+    def test_a_log_a_rewritten_file_and_an_unchanged_database_are_not_shared(self):
+        self.run_agents(OK, "print(1, file=open('log', 'a'), flush=True); pathlib.Path('a').write_text('1'); open('a').read()")
+        sqlite3.connect(self.folder / "prices.db").executescript("CREATE TABLE t (x)").connection.close()
+        self.run_agents(OK, "sqlite3.connect('prices.db').execute('SELECT * FROM t').fetchall()")
+
+    def test_a_shelf_is_a_copy(self):
+        self.run_agents(OK, "name = f'shelf{self.id}'; shelf = shelve.open(name); shelf['a'] = 1; shelf.close(); "
+                            "assert shelve.open(name, 'r')['a'] == 1")
+        self.assertEqual([], list(self.folder.glob("*shelf*")))
+
+
 class Libraries(ApplicationTest):
     def test_an_application_has_the_libraries_of_its_python_and_no_preloaded_ones(self):
         self.application("import os, sqlite3; print(sqlite3.sqlite_version, os.environ.get('LD_PRELOAD'))",

@@ -21,13 +21,13 @@ from .._interpreter import _cleanup, _machine, _open_files
 from .._interpreter._imports import after_import, finder, is_third_party
 from .._interpreter._path_changes import absolute, holds_no_data
 from .._interpreter._versions import imported_by
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import note, remark
 from .._native import native
 from .._stdlib._determinism import START_OF_RUN
 from . import _absolute_paths
 
 if TYPE_CHECKING:
-    from ._file_access import FileAccess
+    from ._shared_files import ComponentAccess
 
 ALLOWING_OPTION = "python_outside_access: true"
 _WRITING_MODULES = ("ctypes", "dbm", "shelve")  # Their compiled code opens files without an audit event.
@@ -54,7 +54,7 @@ class _BeforeFirstChange:
 
 
 _before_first_change = _BeforeFirstChange()
-_access: "FileAccess | None" = None
+_access: "ComponentAccess | None" = None
 _numbers = itertools.count()
 _findings: list[Any] = []  # The supervisor has made them while the modules were executed.
 _is_protecting = _is_executing = _is_on_confined_thread = False
@@ -103,7 +103,7 @@ def _use_own_temporary_folder(module: Any) -> None:
     module.tempdir = None
 
 
-def _folder_beside(access: "FileAccess", name: str) -> str:
+def _folder_beside(access: "ComponentAccess", name: str) -> str:
     return os.path.join(os.path.dirname(access.mirror.top), name)
 
 
@@ -185,18 +185,18 @@ def _end_execution() -> None:
     _end_changes()
 
 
-def _begin_changes() -> "FileAccess":
+def _begin_changes() -> "ComponentAccess":
     global _access
-    access: "FileAccess" = _access or native.detached(_make_mirror)  # It must not draw from an agent's random stream.
+    access: "ComponentAccess" = _access or native.detached(_make_mirror)  # It must not draw from an agent's random stream.
     _access = _open_files.file_guard = access
     return access
 
 
 @_open_files.copying()
-def _make_mirror() -> "FileAccess":
-    from ._file_access import FileAccess
+def _make_mirror() -> "ComponentAccess":
     from ._mirror import Mirror
     from ._root_folder import execution_root
+    from ._shared_files import ComponentAccess
 
     root = execution_root.acquire(__name__)
     if not _is_executing:  # The command may end without a run, and an agent can end after its execution.
@@ -207,7 +207,7 @@ def _make_mirror() -> "FileAccess":
     folder = os.path.join(root, f"00{next(_numbers)}")
     with _machine.own_work("make a temporary folder"):
         os.makedirs(os.path.join(folder, "tmp"))
-        access = FileAccess(Mirror(os.path.join(folder, _open_files.MIRROR_NAME), True), True, None, None)
+        access = ComponentAccess(Mirror(os.path.join(folder, _open_files.MIRROR_NAME), True))
     access.report = _refuse
     return access
 
@@ -245,7 +245,7 @@ def _forget_copies(folder: str) -> None:
                 handler.stream, handler._builtin_open = None, builtins.open
 
 
-def _written_paths(access: "FileAccess") -> list[str]:
+def _written_paths(access: "ComponentAccess") -> list[str]:
     """Lists the files of the mirror that are new or differ from their originals. Requires _open_files.copying()."""
     from ._whole_files import files_below
     paths = [each.path for each in files_below(access.mirror.top)]
@@ -259,7 +259,7 @@ def _shown(real: str) -> str:
 
 
 @_open_files.copying()
-def _kept_files(access: "FileAccess") -> list[_KeptFile]:
+def _kept_files(access: "ComponentAccess") -> list[_KeptFile]:
     names = {path: _shown(path.removeprefix(access.mirror.top)) for path in _written_paths(access)}
     return [_KeptFile("root" + name if os.path.isabs(name) else name, os.fsencode(path), access.mirror.holds_data(path))
             for path, name in names.items()]
@@ -277,7 +277,14 @@ def report() -> None:
     if not _access:
         return
 
-    top = _access.mirror.top
+    top, temporary = _access.mirror.top, _folder_beside(_access, "tmp") + os.sep
+    if shared := sorted("a temporary file" if path.startswith(temporary) else f"`{_shown(path.removeprefix(top))}`"
+                        for path in _access.shared_paths()):
+        more = f" and {len(shared) - 1} more" if len(shared) > 1 else ""
+        note("shared_variable", f"an agent could read what another agent or an earlier life has written to {shared[0]}{more}, but "
+             "all agents share the files of protocols, and no fault resets them: use the agent's disk, open a log only for "
+             "writing, or run the code as a `python_application`")
+
     removed = [path for path in _access.mirror.changed if not os.path.lexists(path) and os.path.lexists(path.removeprefix(top))]
     paths = sorted({_shown(path.removeprefix(top)) for path in (*_written_paths(_access), *removed)})
     if paths:

@@ -295,9 +295,10 @@ class _AgentEntry(Entry):
         self.handlers = own | {kind_of(Ask): _origins.following_asks(take_question), kind_of(Answer): native.take_answer}
 
     def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
+        if agent is not None:
+            _shared_variables.add_life(agent, self.cls)  # The constructor already belongs to the new life.
         instance = super()._configured(options, agent, peers)
         if agent is not None:
-            _shared_variables.add_life(agent, self.cls)
             _state_values.note_instance(agent, instance)
         if records := native.recovered():  # the simulator has them only during the first step
             setattr(instance, "_conclave_recovered_records", tuple(records))

@@ -120,6 +120,7 @@ _values_compared = 0
 _has_skipped = False
 _authors: dict[str, set[_Life | None]] = {}  # by variable; None is unknown
 _lives: dict[int, _Life] = {}  # the latest life of each agent
+_life_counts: collections.Counter[int] = collections.Counter()  # by agent
 _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
 _watched_packages: set[str] = set()
@@ -135,7 +136,7 @@ _has_seen_change = False  # whether this process has seen a variable change
 def begin_execution(user_modules: Iterable[str]) -> None:
     global _user_modules, _latest, _latest_entry, _values_compared, _has_skipped
     _user_modules, _latest, _latest_entry, _values_compared, _has_skipped = tuple(user_modules), None, None, 0, False
-    holders: list[Any] = [_authors, _lives, _instances, _applications]
+    holders: list[Any] = [_authors, _lives, _life_counts, _instances, _applications]
     for holder in holders:
         holder.clear()
 
@@ -143,6 +144,13 @@ def begin_execution(user_modules: Iterable[str]) -> None:
 def add_life(agent: int, protocol: type) -> None:
     _instances[protocol] += 1
     _lives[agent] = _Life(agent, _instances[protocol], protocol)
+    _life_counts[agent] += 1
+
+
+def running_life() -> tuple[int, int] | None:
+    """The agent whose code is running, and the number of its life."""
+    agent = native.running_agent() if native.in_run() else None
+    return None if agent is None else (agent, _life_counts[agent] or 1)
 
 
 def _changes() -> list[str]:
