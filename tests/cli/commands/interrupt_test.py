@@ -14,7 +14,7 @@ FILES = ["ladder.json", "metrics.json", "outcome.json", "scenario.yaml", "trace.
 
 
 class Interrupt(CliTest):
-    def interrupt(self, *arguments, signals=(signal.SIGINT,)):
+    def interrupt(self, *arguments, signals=(signal.SIGINT,), stderr=""):
         """Starts a run, waits until its trace grows, interrupts it, and returns what `--json` says."""
         command = [PROGRAM, "run", *map(str, arguments), "--trace", "--json", "--out", "out"]
         run = subprocess.Popen(command, cwd=self.folder, env=clean_environment(), stdout=subprocess.PIPE,
@@ -26,7 +26,7 @@ class Interrupt(CliTest):
             run.send_signal(each)
         output, errors = run.communicate(timeout=TIME_LIMIT_S)
         self.assertEqual(INTERRUPTED, run.returncode, errors)
-        self.assertEqual("", errors)
+        self.assertRegex(errors, rf"\A{stderr}\Z")
         return json.loads(output)
 
     def trace_bytes(self):
@@ -105,7 +105,8 @@ class Interrupt(CliTest):
 
     def test_of_a_large_run(self):
         scenario = PROJECT / "scenarios/consensus/pbft_1000.yaml"
-        report = self.interrupt(scenario, "--set", "agents.client.workload.requests=1000000", "--set", "stop_at=2000h")
+        report = self.interrupt(scenario, "--set", "agents.client.workload.requests=1000000", "--set", "stop_at=2000h",
+                                stderr=r".*: note: `agents.client.consensus_client.bundle` is not set, .*\n")
         self.assertEqual("interrupted", report["verdict"])
         self.assertEqual(FILES, self.files(self.folder / "out"))
 
