@@ -134,7 +134,7 @@ class LaterAttackers(CliTest):
             self.simulate(f"agents.node.counter={{culprit: {culprit}, forgets_at: 7}}", code, source=CODE + limit)
 
         # The further instances are made although nothing fails, so they repeat the calls of the invariant.
-        self.simulate("checks=[logged]", OK, source=CODE + limit)
+        self.simulate("checks=[logged]", OK, "--set=python_outside_access=true", source=CODE + limit)
         self.assertGreater(len((self.folder / "calls.txt").read_text().splitlines()), 4 + 2 * 12 + 5 + 9)
 
     def test_a_violation_is_found_before_between_and_after_the_attacks(self):
