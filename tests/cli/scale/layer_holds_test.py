@@ -50,7 +50,7 @@ class DerivedTimers(ScaleTest):
         if protocol == "auctioneer":
             groups.append({"group": "bidder", "count": 2, "stack": [*layers, "bidder"], **options})
         self.simulate({"platform": star(7, "50ms"), "agents": groups, "stop_at": "1ms", "promised_checks": False},
-                      **({"python": python} if python else {}))
+                      **({"python": python, "expect": {"checks": {"no_exceptions": "untested"}}} if python else {}))
         recorded = yaml.load((self.folder / "run/scenario.yaml").read_text(), yaml.BaseLoader)["agents"][0]
         component, _, name = option.rpartition(".")
         return seconds(recorded[component or protocol][name])
