@@ -12,7 +12,7 @@ from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
 EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "store.py",
-                 "counter.py", "visitor.py", "ledger.py", "fit.py"}
+                 "counter.py", "visitor.py", "ledger.py", "fit.py", "ring.py", "laps.py"}
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
 
