@@ -45,7 +45,9 @@ class Scenarios(CliTest):
         self.assertGreaterEqual(len(files), 22)
         for file in files:
             with self.subTest(file=str(file.relative_to(RELEASES))):
-                work = self.run_json(file, "--no-trace", "--out", "out")["work"]
+                # The stalled run expects `progress: pass` without evidence, which now needs `untested`.
+                code = CHECK_FAILED if file.parent.name == "stalled" else OK
+                work = self.run_json(file, "--no-trace", "--out", "out", code=code)["work"]
                 self.assertTrue(work and all(kind["completed"] > 0 for kind in work.values()), work)
 
 
