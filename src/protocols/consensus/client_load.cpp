@@ -33,11 +33,11 @@ struct Clients {
   const Group* group;
   /// It is null if the estimate does not know the workload.
   std::shared_ptr<const OfferedLoad> offered;
-  PathEstimate path;           ///< the path to the replicas
-  MessageEstimate mean;        ///< a request of the mean size
-  Duration cost;               ///< a mean request's time on the leader's link, connection, processor, disk or executor
-  Duration arrival_cost;       ///< the `cost` without sending the request on
-  Duration idle_latency;       ///< the time from a request to its result, if it meets no queue
+  PathEstimate path;      ///< the path to the replicas
+  MessageEstimate mean;   ///< a request of the mean size
+  Duration cost;          ///< a mean request's time on the leader's link, connection, processor, disk or executor
+  Duration arrival_cost;  ///< the `cost` without sending the request on
+  Duration idle_latency;  ///< the time from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;
   Duration latency{};          ///< a latency that few requests exceed, unless they queue
@@ -578,9 +578,9 @@ void derive_request_limit(std::string_view option, std::uint32_t& limit, const D
     time = std::min(time, leader_timeout(deployment.estimate, replicas) / 2);
 
   // A replica verifies and executes each request, and signs its reply. A proposal carries at least its digest.
-  const Duration cost = std::max(
-      {peers.senders.verify + peers.senders.sign + execution_load(deployment, replicas).section().per_request,
-       peers.sending(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
+  const Duration cost =
+      std::max({peers.senders.verify + peers.senders.sign + execution_load(deployment, replicas).section().per_request,
+                peers.sending(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
 
   const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);
   limit = std::max(limit, static_cast<std::uint32_t>(two_digits_down(requests)));

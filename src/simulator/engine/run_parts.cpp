@@ -113,7 +113,7 @@ RunParts::RunParts(const Scenario& scenario, bool energy, const char* log) {
   energy = energy && !(needs_exact && windowed);
   simulation->meters.host_meter.attach(hosts, energy);
   if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy, declarations_of(*file, *this));
-  one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
+  one_thread = !scenario.python.empty() || scenario.network.range;      // checkers read the tracks
   if (!simulation->agents.leader_histories.empty()) one_thread = true;  // All members write to one history.
 
   int major = 0, minor = 0, patch = 0;

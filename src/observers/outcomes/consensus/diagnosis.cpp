@@ -241,10 +241,9 @@ bool ConsensusDiagnosis::lacks_quorum(const Group& group, const ConfigurationPer
   if (reachable >= quorum) return false;
 
   if (connectivity_->divides(group.agents, instant_before(until)))
-    causes.push_back(
-        {fmt::format("at most {} could reach each other at {}, and {} needs a quorum of {}",
-                     replicas_text(group, members, reachable), when, group.protocol, quorum),
-         kind});
+    causes.push_back({fmt::format("at most {} could reach each other at {}, and {} needs a quorum of {}",
+                                  replicas_text(group, members, reachable), when, group.protocol, quorum),
+                      kind});
   return true;
 }
 

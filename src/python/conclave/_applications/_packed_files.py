@@ -34,13 +34,18 @@ def may_pack_shell_value(path: str) -> bool:
     return bool(native.concealed(content.getvalue()) != content.getvalue())
 
 
+def _blocks_of(file: Any) -> Iterator[bytes]:
+    while block := file.read1(_BLOCK_BYTES):
+        yield block
+
+
 def _blocks(path: str, module: Any) -> Iterator[bytes]:
     if module.__name__ != "zipfile":
         with module.open(path) as file:
-            yield from iter(lambda: file.read1(_BLOCK_BYTES), b"")
+            yield from _blocks_of(file)
         return
 
     with module.ZipFile(path) as archive:
         for member in archive.infolist():
             with archive.open(member) as file:
-                yield from iter(lambda: file.read1(_BLOCK_BYTES), b"")
+                yield from _blocks_of(file)

@@ -22,7 +22,7 @@ class MemberList {
     MemberState state = MemberState::alive;
     bool recently_dead : 1 = false;
     bool is_confirmed : 1 = false;  ///< The suspicion is known to need no further confirmation.
-    std::uint16_t deaths = 0;  ///< The count tells an expiry from those of earlier deaths. It may wrap around.
+    std::uint16_t deaths = 0;       ///< The count tells an expiry from those of earlier deaths. It may wrap around.
   };
 
   explicit MemberList(std::uint32_t size) : size_(size) {}

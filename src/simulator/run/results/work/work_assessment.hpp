@@ -23,7 +23,7 @@ struct WorkAssessment {
   std::vector<Advisory> incomplete, saturated;
   std::vector<WorkCount> incomplete_counts;  ///< Each advisory of `incomplete` is made from one of these.
   std::vector<SaturatedWork> saturated_kinds;
-  bool has_overdue = false;                  ///< some work waited for longer than in a sound run
+  bool has_overdue = false;  ///< some work waited for longer than in a sound run
 };
 
 /// Whether the open units are lost. That holds for messages if nothing was pending at the end, such as a copy on its
