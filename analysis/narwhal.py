@@ -18,9 +18,10 @@ from typing import NamedTuple
 
 FOLDER = pathlib.Path(__file__).resolve().parent / "published"
 # The three-chain code is modelled with full bundles, the default send buffer, and a fitted cost per byte of its own.
-SETTINGS: dict[str, list[str]] = {"narwhal_hotstuff": [],
-            "three_chain": ["agents.client.consensus_client.bundle.wait=1h", "agents.client.handling_per_mb=33700us",
-                            "network={transport: tcp}"]}
+SETTINGS: dict[str, list[str]] = {
+    "narwhal_hotstuff": [],
+    "three_chain": ["agents.client.consensus_client.bundle.wait=1h", "agents.client.handling_per_mb=33700us",
+                    "network={transport: tcp}"]}
 # A run that completes less than this share of its load has a backlog, so its latency depends on its length.
 KEEPING_UP_SHARE = 0.97
 
