@@ -168,14 +168,35 @@ std::span<const BacklogStep> longest_gap(std::span<const BacklogStep> steps) {
   return steps.subspan(start, longest);
 }
 
-/// True if service kept up until it paused, and the backlog then grew by little more than the offers of that pause.
-bool is_explained_by_outage(std::span<const BacklogStep> steps) {
+/// True if the `missed` units of a pause were served clearly more slowly than they had arrived. Only their middle half
+/// counts, because timers can delay the first and the last ones.
+bool resumed_too_slowly(const WorkAccount& account, Time end, TimeWindow pause, double missed) {
+  constexpr std::size_t kQuarterLeast = 5;
+  std::vector<Time> endings;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state == WorkState::completed && unit.ended >= pause.from) endings.push_back(unit.ended);
+  });
+  const std::size_t quarter = std::min(endings.size(), static_cast<std::size_t>(missed)) / 4;
+  if (quarter < kQuarterLeast) return false;
+
+  std::ranges::sort(endings);
+  const double arrived = missed * seconds(endings[3 * quarter] - endings[quarter]) / seconds(pause.until - pause.from);
+  return arrived - static_cast<double>(2 * quarter) > std::max(0.1 * arrived, 2 * std::sqrt(arrived));
+}
+
+/// True if service kept up before and after a pause, and the backlog grew by little more than the offers of that pause.
+bool is_explained_by_outage(const WorkAccount& account, Time end, std::span<const BacklogStep> steps,
+                            TimeWindow offers) {
   constexpr double kOtherShareMost = 0.2;
   const std::span<const BacklogStep> gap = longest_gap(steps);
   if (gap.data() == steps.data()) return false;
 
   const double missed = offered_in(gap), before = gap.back().backlog - missed;
-  return std::max(before, steps.back().backlog - missed) < kOtherShareMost * missed;
+  if (std::max(before, steps.back().backlog - missed) >= kOtherShareMost * missed) return false;
+
+  const Duration step = (offers.until - offers.from) / std::ssize(steps);
+  const Time from = offers.from + step * (gap.data() - steps.data());
+  return !resumed_too_slowly(account, end, {from, from + step * std::ssize(gap)}, missed);
 }
 
 /// The growth of the backlog per second; 0 unless it shows an overload.
@@ -188,7 +209,7 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   const std::optional<double> cleared = cleared_backlog(steps);
   const double whole = cleared ? 0 : rise_beyond_bundles(steps);
   const double late_rise = rise_beyond_bundles(second), second_half = late_rise > cleared.value_or(0) ? late_rise : 0;
-  if ((whole == 0 && second_half == 0) || is_explained_by_outage(steps)) return 0;
+  if ((whole == 0 && second_half == 0) || is_explained_by_outage(account, end, steps, offers)) return 0;
 
   // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
   const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
@@ -353,16 +374,36 @@ void add_shortfall(BacklogTrend& trend, const WorkAccount& account, Time end, co
   if (has_large_shortfall(backlog_steps(account, end, offers, is_passed_over))) trend.saturated.reset();
 }
 
-/// True if some owners were not served for a long time, while the others had neither a growing backlog nor growing
-/// waits.
-bool is_outage_of_some_owners(const WorkAccount& account, Time end, const UnitTest& is_lost) {
+/// The period that covers the receivers' downtimes that units have waited out. It can hold up the units of other
+/// receivers too, as in an ordered delivery. It is empty if it would be as long as half of the offers.
+std::optional<TimeWindow> outage_of_receivers(const WorkAccount& account, Time end, TimeWindow offers) {
+  TimeWindow outage{kNever, kStartOfRun};
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::completed || unit.peer == kNobody) return;
+    for (const Downtime& downtime : account.faults().downtimes(unit.peer))
+      if (const TimeWindow down = downtime.window; unit.offered < down.until && down.until <= unit.ended)
+        outage = {std::min(outage.from, down.from), std::max(outage.until, down.until)};
+  });
+
+  if (outage.from == kNever || outage.until - outage.from >= (offers.until - offers.from) / 2) return std::nullopt;
+  return outage;
+}
+
+/// True if some units waited in an outage of their owner or of receivers, while the others had neither a growing
+/// backlog nor growing waits.
+bool is_partial_outage(const WorkAccount& account, Time end, const UnitTest& is_lost) {
   const TimeWindow offers = account.offer_period(end);
   const OwnerService service(account, end, offers);
-  if (!service.has_any_outage()) return false;
+  const std::optional<TimeWindow> down = outage_of_receivers(account, end, offers);
 
-  const std::vector<BacklogStep> others = backlog_steps(
-      account, end, offers, [&](const WorkUnit& unit) { return is_lost(unit) || service.had_outage(unit.owner); });
-  return has_enough_offers(others) && !later_units_took_longer(others) &&
+  bool has_outage = false;
+  const std::vector<BacklogStep> others = backlog_steps(account, end, offers, [&](const WorkUnit& unit) {
+    const bool is_in_outage =
+        (down && unit.offered < down->until && down->from < unit.ended) || service.had_outage(unit.owner);
+    has_outage = has_outage || is_in_outage;
+    return is_in_outage || is_lost(unit);
+  });
+  return has_outage && has_enough_offers(others) && !later_units_took_longer(others) &&
          overload_per_s(account, end, others, offers) == 0;
 }
 
@@ -437,7 +478,7 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   const bool could_tell = trend.saturated.has_value();
   if (trend.saturated == false && !all_were_quick)
     add_shortfall(trend, account, end, is_lost, oldest_open < last - usual);
-  if (trend.saturated == true && is_outage_of_some_owners(account, end, is_lost)) trend = {.loaded = trend.loaded};
+  if (trend.saturated == true && is_partial_outage(account, end, is_lost)) trend = {.loaded = trend.loaded};
 
   // The tasks of one job are a single batch, even if a link hands them over one after the other.
   const bool is_batch =

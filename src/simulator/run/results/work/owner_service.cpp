@@ -43,8 +43,4 @@ bool OwnerService::had_outage(AgentId owner) const {
   return owners_.at(owner).had_outage;
 }
 
-bool OwnerService::has_any_outage() const {
-  return std::ranges::any_of(owners_, [](const auto& entry) { return entry.second.had_outage; });
-}
-
 }  // namespace conclave

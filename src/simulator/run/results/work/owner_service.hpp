@@ -18,7 +18,6 @@ class OwnerService {
   bool has_served_since(const WorkUnit& unit) const;
   /// True if the owner was offered work again and again for a quarter of the period, and completed none meanwhile.
   bool had_outage(AgentId owner) const;
-  bool has_any_outage() const;
 
  private:
   static constexpr std::size_t kSlices = 64;
