@@ -47,7 +47,7 @@ void ReconnectionWatch::ask(const View& view, const RecordPtr& question, std::ve
 
   std::erase(asked, view.self);
   std::ranges::sort(asked);
-  asked.erase(std::ranges::unique(asked).begin(), asked.end());
+  asked.erase(std::unique(asked.begin(), asked.end()), asked.end());
   out.multicast(std::move(asked), question);
 }
 

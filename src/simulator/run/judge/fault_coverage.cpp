@@ -169,7 +169,7 @@ LeaderlessRun leaderless_run(const Group& group, const std::vector<FaultOnset>& 
 }
 
 std::string no_leader_text(const Group& group, Time at, const RunResult& result) {
-  const std::string text = "there was no leader at " + rounded(at - kStartOfRun);
+  std::string text = "there was no leader at " + rounded(at - kStartOfRun);
   if (was_led(group.agents, result)) return text;
   if (find_component(ProtocolKind::kName, group.protocol)->built_in) return text + ", or at any other time";
   return fmt::format(

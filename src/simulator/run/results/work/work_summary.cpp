@@ -63,7 +63,7 @@ UndoneWork summarise_work(const WorkAssessment& work, const FinishedRun& run, co
   // Kinds with the same bottleneck share one note, which is that of the measured kind if it is among them.
   const std::vector<std::string> measured = measured_kinds(run.scenario);
   std::vector<Advisory> saturated = work.saturated;
-  std::ranges::stable_partition(saturated, [&](const Advisory& note) {
+  std::stable_partition(saturated.begin(), saturated.end(), [&](const Advisory& note) {
     return std::ranges::count(measured, text_named(note.values, "work")) > 0;
   });
   std::set<std::string_view> bottlenecks;
