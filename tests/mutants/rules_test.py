@@ -10,6 +10,8 @@ from support import CliTest, PROJECT
 EXEMPT_NUMBERS = (4, 5)
 # The last rule replaces the label of `traffic` by an equivalent one, if the checker reads a label.
 LAST_RULES = {"fifo_order": "{ conversation: conversation }", "key_order": "{ conversation: key }"}
+# These mutants stop the service without a violation, so their checks fail as untested, with or without rules.
+STOPPING_MUTANTS = ("delivery_deaf_after_restart", "delivery_receiver_taken_for_dead")
 
 
 def value_in(card, name):
@@ -31,7 +33,9 @@ class MutantsUnderRulesTest(CliTest):
         self.assertGreater(sound["outcome"]["delivery"]["rules"][-1]["messages"], 0)
 
         checks = self.result(card, exempt, card.stem)["checks"]
-        return any(check["name"] == value_in(card, "checker") and check["state"] == "violated" for check in checks)
+        state = "vacuous" if card.stem in STOPPING_MUTANTS else "violated"
+        wanted = (value_in(card, "checker"), "fail", state)
+        return any((check["name"], check["verdict"], check["state"]) == wanted for check in checks)
 
     def test_each_mutant_fails_its_check_and_the_program_passes(self):
         cards = sorted((PROJECT / "tests/mutants/delivery").glob("*.cmake"))
