@@ -67,7 +67,9 @@ class ScriptedEvents(ConsensusTest):
 
     def test_missing_events_are_named(self):
         self.judge("configuration", uses(1, 1) + decides(1, 1)[1:], "no replica has emitted `Decided`")
-        result = json.dumps(self.judge("certificates", certifies(1, 0)[:1] + FIRST_CHANGE + decides(3, 4)))
+
+        # A vote without any certificate is no evidence, so this run fails as untested.
+        result = json.dumps(self.judge("certificates", certifies(1, 0)[:1] + FIRST_CHANGE + decides(3, 4), "0 certificates"))
         self.assertIn("could not judge the quorums of 1 member change", result)
         self.assertIn("awaits a replica that uses configuration 2", result)
 
