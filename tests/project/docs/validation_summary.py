@@ -87,6 +87,8 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     yield "Links under load", "network.md", "SimGrid's flows", f"{relative(flows)} in mean latency", INDEPENDENT
     limited = "network.md#unequal-and-limited-links"
     yield "Slow links", limited, "SimGrid's flows", stated(rows("network", "earliest", "flows")), INDEPENDENT
+    yield ("Unequal receivers", "network.md#equal-shares-against-max-min-shares", "SimGrid's flows",
+           stated(rows("network", "time to the fast receiver")), INDEPENDENT)
     yield "Mysticeti", f"{measured}.md#mysticeti-on-aws", "latency on AWS", stated(rows(measured, "validators")), INDEPENDENT
     raft = f"{measured}.md#raft-failover-against-etcd"
     yield "Raft, the paper's rules", raft, "etcd's failover time", failover("the paper's rules"), INDEPENDENT
