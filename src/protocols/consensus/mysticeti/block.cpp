@@ -22,9 +22,9 @@ const bool mysticeti_laws = Law::add<MysticetiBlock>();
 
 }  // namespace
 
-std::uint64_t mysticeti_digest_hash(const Digest& digest) {
-  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
-  return chain({}, words[0], words[1], words[2], words[3]).low | 1U;
+std::uint64_t mysticeti_ref_hash(const MysticetiRef& ref) {
+  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(ref.digest.bytes);
+  return chain({ref.author, 0}, words[0], words[1], words[2], words[3]).low | 1U;
 }
 
 MysticetiRef MysticetiBlock::ref() const {
@@ -55,11 +55,17 @@ std::shared_ptr<const MysticetiParentIndex> MysticetiBlock::parent_index() const
   return parent_index_memo.get([this] {
     MysticetiParentIndex index;
     index.authors.reserve(parents.size());
-    index.digest_hashes.reserve(parents.size());
+    index.hashes.reserve(parents.size());
     for (const MysticetiRef& parent : parents) {
       index.authors.push_back(parent.author);
-      index.digest_hashes.push_back(mysticeti_digest_hash(parent.digest));
-      if (parent.round + 1 < round) index.older++;
+      index.hashes.push_back(mysticeti_ref_hash(parent));
+    }
+
+    for (std::size_t begin = 0; begin < parents.size(); begin = index.rounds.back().end) {
+      const std::span<const MysticetiRef> of_round = parents_in(parents[begin].round);
+      index.rounds.push_back({parents[begin].round, begin, begin + of_round.size()});
+      for (const MysticetiRef& parent : of_round)
+        index.rounds.back().authors.add(parent.author, of_round.back().author + 1);
     }
     return std::make_shared<const MysticetiParentIndex>(std::move(index));
   });
@@ -72,11 +78,10 @@ std::span<const MysticetiRef> MysticetiBlock::parents_in(std::uint64_t of_round)
                                       [&](const MysticetiRef& parent) { return parent.round == of_round; })};
 }
 
-std::span<const MysticetiRef> MysticetiBlock::parents_by(std::uint64_t of_round, std::uint32_t of_author) const {
-  const std::pair wanted(of_round, of_author);
-  const auto first = std::ranges::lower_bound(parents, wanted, {}, round_and_author);
-  return {first, std::find_if(first, parents.end(),
-                              [&](const MysticetiRef& parent) { return round_and_author(parent) != wanted; })};
+std::span<const MysticetiRef> MysticetiBlock::previous_parents_by(std::uint32_t of_author) const {
+  const auto index = parent_index();
+  const auto [first, last] = index->range_of(index->rounds.back(), of_author);
+  return std::span(parents).subspan(first, last - first);
 }
 
 std::uint64_t MysticetiBlock::bytes() const {

@@ -3,11 +3,14 @@
 // All validators share each block, with its digest and its structural check.
 #pragma once
 
+#include <algorithm>
+#include <bit>
 #include <compare>
 #include <cstdint>
 #include <memory>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/containers/memo.hpp"
@@ -22,7 +25,13 @@ struct MysticetiRef {
   std::uint64_t round = 0;
   std::uint32_t author = 0;
   Digest digest;
-  auto operator<=>(const MysticetiRef&) const = default;
+  bool operator==(const MysticetiRef&) const = default;
+  /// Every search ends at an equal digest, which is much faster to recognise than to order.
+  [[gnu::always_inline]] std::strong_ordering operator<=>(const MysticetiRef& other) const {
+    if (round != other.round) return round <=> other.round;
+    if (author != other.author) return author <=> other.author;
+    return digest == other.digest ? std::strong_ordering::equal : digest <=> other.digest;
+  }
   static void fields(auto& self, auto& field) {
     field("round", self.round);
     field("author", self.author);
@@ -34,17 +43,42 @@ inline constexpr std::uint64_t kMysticetiRefBytes = 44;
 /// The approximate size of a block without its parents and requests.
 inline constexpr std::uint64_t kMysticetiBlockOverheadBytes = 100;
 
-/// The result is never 0. Two digests have the same one with a probability of 2^-63.
-std::uint64_t mysticeti_digest_hash(const Digest& digest);
+/// Identifies a block within its round. The result is never 0, and two blocks share it with a probability of 2^-63.
+std::uint64_t mysticeti_ref_hash(const MysticetiRef& ref);
 
-/// Every validator walks over a block's parents several times, so this form keeps what those walks read small.
+/// Every validator walks over a block's parents several times. This form lets a walk skip 64 authors at once, and keeps
+/// small what it reads of the others.
 struct MysticetiParentIndex {
+  /// The parents of one round have the indices from `begin` to before `end`.
+  struct Round {
+    std::uint64_t number = 0;
+    std::size_t begin = 0;
+    std::size_t end = 0;
+    VoteSet authors{};
+  };
+
+  /// The rounds that have parents, in ascending order.
+  std::vector<Round> rounds;
   /// Both lists have an entry for each parent.
   std::vector<std::uint32_t> authors;
-  std::vector<std::uint64_t> digest_hashes;
-  /// The number of parents that precede those of the previous round.
-  std::size_t older = 0;
+  std::vector<std::uint64_t> hashes;
+
+  /// Returns the first index of the author's parents in this round, and the index after their last.
+  std::pair<std::size_t, std::size_t> range_of(const Round& round, std::uint32_t author) const {
+    const auto [first, last] = std::equal_range(authors.data() + round.begin, authors.data() + round.end, author);
+    return {first - authors.data(), last - authors.data()};
+  }
 };
+
+/// Calls `visit(rank)` in ascending order for the members of `all` that are not in `skipped` or are in `unskippable`.
+template <class Visit>
+void each_unskipped(const VoteSet& all, const VoteSet& skipped, const VoteSet& unskippable, const Visit& visit) {
+  for (std::size_t at = 0; at < all.words().size(); at++) {
+    const auto word_of = [at](const VoteSet& set) { return at < set.words().size() ? set.words()[at] : 0; };
+    for (std::uint64_t left = word_of(all) & (~word_of(skipped) | word_of(unskippable)); left != 0; left &= left - 1)
+      visit(static_cast<std::uint32_t>(64 * at + std::countr_zero(left)));
+  }
+}
 
 struct MysticetiBlock : RecordOf<MysticetiBlock> {
   static constexpr std::string_view kName = "mysticeti_block";
@@ -82,8 +116,8 @@ struct MysticetiBlock : RecordOf<MysticetiBlock> {
   std::shared_ptr<const MysticetiParentIndex> parent_index() const;
   /// Returns the block's parents of one round.
   std::span<const MysticetiRef> parents_in(std::uint64_t of_round) const;
-  /// Returns the block's parents of one round and author.
-  std::span<const MysticetiRef> parents_by(std::uint64_t of_round, std::uint32_t of_author) const;
+  /// Returns the block's parents of the previous round by one author. Requires a round above 1.
+  std::span<const MysticetiRef> previous_parents_by(std::uint32_t of_author) const;
   /// The block's approximate size on the wire.
   std::uint64_t bytes() const;
 

@@ -23,7 +23,7 @@ void MysticetiCommitter::Tally::add(std::size_t position, std::uint32_t author, 
 
 /// The paper searches the history depth first. From the next round, that search can only end at a parent.
 std::span<const MysticetiRef> MysticetiCommitter::votes_of(const MysticetiBlock& block, std::uint64_t slot) const {
-  const std::span<const MysticetiRef> blocks_of_slot = block.parents_by(block.round - 1, schedule_.leader(slot));
+  const std::span<const MysticetiRef> blocks_of_slot = block.previous_parents_by(schedule_.leader(slot));
   return blocks_of_slot.empty() ? blocks_of_slot : blocks_of_slot.first(1);
 }
 
@@ -33,19 +33,22 @@ bool MysticetiCommitter::certifies(const MysticetiDag& dag, const MysticetiBlock
   const std::uint64_t quorum = stake.quorum();
   if (candidate.votes.authors.weight() < quorum) return false;
 
-  const std::span<const MysticetiDag::Vertex> voting_round = dag.round(block.round - 1);
-  std::uint64_t weight = 0;
-  std::uint32_t last_voter = stake.members();  // the blocks of one author are adjacent
   const auto index = block.parent_index();
-  for (std::size_t at = index->older; at < index->authors.size(); at++) {
-    const std::uint32_t author = index->authors[at];
-    const std::size_t position = dag.has_equivocated(author) ? dag.position(voting_round, block.parents[at]) : author;
-    if (author == last_voter || !candidate.votes.contains(position)) continue;
-    last_voter = author;
-    weight += stake.weight(author);
-    if (weight >= quorum) return true;
-  }
-  return false;
+  const MysticetiParentIndex::Round& parents = index->rounds.back();
+  const auto has_vote_of = [&](std::uint32_t author) {
+    if (!parents.authors.contains(author)) return false;
+    const auto [first, last] = index->range_of(parents, author);
+    for (std::size_t at = first; at < last; at++)
+      if (candidate.votes.contains(dag.position(parents.number, *index, at))) return true;
+    return false;
+  };
+
+  // Most known votes are among the parents, so only the others are visited. An equivocator's parent may be no vote.
+  std::uint64_t weight = candidate.votes.authors.weight();
+  each_unskipped(candidate.votes.authors.voters(), parents.authors, dag.equivocators(), [&](std::uint32_t author) {
+    if (!has_vote_of(author)) weight -= stake.weight(author);
+  });
+  return weight >= quorum;
 }
 
 std::optional<Digest> MysticetiCommitter::certified_by(const MysticetiDag& dag, const MysticetiBlock& block,
@@ -66,7 +69,7 @@ std::uint64_t MysticetiCommitter::most_votes(std::uint64_t slot) const {
 // Counting.
 
 void MysticetiCommitter::count(const MysticetiDag& dag, const MysticetiBlock& block) {
-  const std::size_t position = dag.position(dag.round(block.round), block.ref());
+  const std::size_t position = dag.position(block.ref());
   CONCLAVE_ASSERT(position < dag.round(block.round).size());
 
   bool decided = false;

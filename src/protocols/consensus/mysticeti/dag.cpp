@@ -11,12 +11,12 @@ namespace conclave {
 
 bool MysticetiDag::has_quorum(std::uint64_t number) const {
   if (number <= discarded_ || number > highest()) return number == 0;
-  return rounds_[number - discarded_ - 1].authors.weight() >= stake_.quorum();
+  return kept(number).authors.weight() >= stake_.quorum();
 }
 
 std::span<const MysticetiDag::Vertex> MysticetiDag::round(std::uint64_t number) const {
   if (number <= discarded_ || number > highest()) return {};
-  return rounds_[number - discarded_ - 1].vertices;
+  return kept(number).vertices;
 }
 
 std::vector<MysticetiBlockPtr> MysticetiDag::versions(std::uint64_t number, std::uint32_t author) const {
@@ -28,54 +28,48 @@ std::vector<MysticetiBlockPtr> MysticetiDag::versions(std::uint64_t number, std:
   return blocks;
 }
 
-std::size_t MysticetiDag::search(std::span<const Vertex> vertices, const MysticetiRef& ref) const {
-  if (vertices.empty() || !vertices[ref.author].block) return vertices.size();
-  if (vertices[ref.author].digest == ref.digest) return ref.author;
-  for (std::size_t at = stake_.members(); at < vertices.size(); at++)
-    if (vertices[at].digest == ref.digest && vertices[at].block->author == ref.author) return at;
-  return vertices.size();
+std::size_t MysticetiDag::search(const Round& round, std::uint32_t author, std::uint64_t hash) const {
+  if (round.hashes[author] == hash) return author;
+  if (round.hashes[author] == 0) return kAbsent;
+  for (std::size_t at = stake_.members(); at < round.hashes.size(); at++)
+    if (round.hashes[at] == hash) return at;
+  return kAbsent;
 }
 
 const MysticetiDag::Vertex* MysticetiDag::find(const MysticetiRef& ref) const {
-  const std::span<const Vertex> vertices = round(ref.round);
-  const std::size_t at = search(vertices, ref);
-  return at < vertices.size() ? &vertices[at] : nullptr;
+  if (ref.round <= discarded_ || ref.round > std::min(latest_[ref.author], highest())) return nullptr;
+  const std::size_t at = search(kept(ref.round), ref.author, mysticeti_ref_hash(ref));
+  return at == kAbsent ? nullptr : &kept(ref.round).vertices[at];
 }
 
 std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t from) const {
-  const std::span<const MysticetiRef> parents = block.parents;
   const auto index = block.parent_index();
-  for (; from < index->older; from++)
-    if (parents[from].round > collected_ && !find(parents[from])) return from;
+  for (const MysticetiParentIndex::Round& parents : index->rounds) {
+    if (parents.end <= from || parents.number <= collected_) continue;
+    from = std::max(from, parents.begin);
+    if (parents.number > highest()) return from;
 
-  const std::uint64_t previous = block.round - 1;
-  if (previous <= collected_) return parents.size();
-  if (previous > highest()) return from;
-
-  const std::span<const ParentMark> marks = rounds_[previous - discarded_ - 1].marks;
-  for (; from < parents.size(); from++) {
-    const std::uint64_t first = marks[index->authors[from]].digest_hash;
-    if (first != index->digest_hashes[from] && (first == 0 || !find(parents[from]))) break;
+    const Round& stored = kept(parents.number);
+    const std::span<const std::uint32_t> authors = index->authors;
+    const std::span<const std::uint64_t> hashes = index->hashes, stored_hashes = stored.hashes;
+    for (const std::size_t end = parents.end; from < end; from++)
+      if (stored_hashes[authors[from]] != hashes[from] && search(stored, authors[from], hashes[from]) == kAbsent)
+        return from;
   }
-  return from;
+  return block.parents.size();
 }
 
 template <class Visit>
 void MysticetiDag::each_parent(const MysticetiBlock& block, VoteSet Round::*settled, const Visit& visit) {
-  if (block.round - 1 <= collected_) return;
-  const auto visit_at = [&](std::size_t at) {
-    const MysticetiRef& parent = block.parents[at];
-    Round& kept = rounds_[parent.round - discarded_ - 1];
-    visit(parent, kept, position(kept.vertices, parent));
-  };
-
   const auto index = block.parent_index();
-  for (std::size_t at = 0; at < index->older; at++)
-    if (block.parents[at].round > collected_) visit_at(at);
-
-  const VoteSet& skipped = rounds_[block.round - discarded_ - 2].*settled;
-  for (std::size_t at = index->older; at < index->authors.size(); at++)
-    if (!skipped.contains(index->authors[at]) || equivocators_.contains(index->authors[at])) visit_at(at);
+  for (const MysticetiParentIndex::Round& parents : index->rounds) {
+    if (parents.number <= collected_) continue;
+    each_unskipped(parents.authors, kept(parents.number).*settled, equivocators_, [&](std::uint32_t author) {
+      if (!equivocators_.contains(author)) return visit(parents.number, author, author);
+      const auto [first, last] = index->range_of(parents, author);
+      for (std::size_t at = first; at < last; at++) visit(parents.number, author, position(parents.number, *index, at));
+    });
+  }
 }
 
 std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const MysticetiBlock& from) const {
@@ -88,7 +82,7 @@ std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const 
     for (const MysticetiRef& parent : block.parents) {
       if (parent.round < number) continue;
       const std::span<const Vertex> vertices = round(parent.round);
-      const std::size_t at = position(vertices, parent);
+      const std::size_t at = position(parent);
       CONCLAVE_ASSERT(at < vertices.size());
       if (!seen.emplace(parent.round, at).second) continue;
       if (parent.round == number) {
@@ -107,8 +101,8 @@ std::vector<MysticetiRef> MysticetiDag::take_parents(std::uint64_t number, std::
   for (std::uint64_t earlier = std::max({floor, collected_, covered_}) + 1; earlier < number; earlier++) {
     const std::span<const Vertex> vertices = round(earlier);
     for (std::size_t at = 0; at < vertices.size(); at++)
-      if (vertices[at].block && rounds_[earlier - discarded_ - 1].marks[at].first_child_round >= number)
-        parents.push_back({earlier, vertices[at].block->author, vertices[at].digest});
+      if (vertices[at].block && kept(earlier).first_child_rounds[at] >= number)
+        parents.push_back(vertices[at].block->ref());
   }
 
   covered_ = number - 1;
@@ -133,22 +127,22 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
   CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
 
-  each_parent(*block, &Round::with_next_child, [&](const MysticetiRef& parent, Round& kept, std::size_t at) {
-    kept.marks[at].first_child_round = std::min(kept.marks[at].first_child_round, number);
-    if (parent.round + 1 == number) kept.with_next_child.add(parent.author, stake_.members());
+  each_parent(*block, &Round::with_next_child, [&](std::uint64_t earlier, std::uint32_t author, std::size_t at) {
+    Round& parents = kept(earlier);
+    parents.first_child_rounds[at] = std::min(parents.first_child_rounds[at], number);
+    if (earlier + 1 == number) parents.with_next_child.add(author, stake_.members());
   });
 
-  while (highest() < number)
-    rounds_.push_back({std::vector<Vertex>(stake_.members()), std::vector<ParentMark>(stake_.members()), {}});
-  Round& own = rounds_[number - discarded_ - 1];
-  const bool first = own.authors.add(block->author, stake_);
-  if (!first) equivocators_.add(block->author, stake_.members());
-  Vertex& vertex = first ? own.vertices[block->author] : own.vertices.emplace_back();
-  vertex.digest = block->ref().digest;
-  vertex.block = block;
-  vertex.arrival = ++arrivals_;
-  ParentMark& mark = first ? own.marks[block->author] : own.marks.emplace_back();
-  mark.digest_hash = mysticeti_digest_hash(vertex.digest);
+  while (highest() < number) rounds_.emplace_back().resize(stake_.members());
+  Round& own = kept(number);
+  std::size_t at = block->author;
+  if (!own.authors.add(block->author, stake_)) {
+    equivocators_.add(block->author, stake_.members());
+    at = own.vertices.size();
+    own.resize(at + 1);
+  }
+  own.vertices[at] = {.block = block, .arrival = ++arrivals_};
+  own.hashes[at] = mysticeti_ref_hash(block->ref());
 
   covered_ = std::min(covered_, number - 1);
   latest_[block->author] = std::max(latest_[block->author], number);
@@ -156,23 +150,27 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
 }
 
 const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) {
-  Vertex& vertex = stored(ref);
+  return mark_ordered(kept(ref.round), ref.author, position(ref));
+}
+
+const MysticetiDag::Vertex* MysticetiDag::mark_ordered(Round& round, std::uint32_t author, std::size_t position) {
+  Vertex& vertex = round.vertices[position];
   if (vertex.ordered) return nullptr;
   CONCLAVE_ASSERT(unordered_with_requests_ > 0 || vertex.block->requests.empty());
   vertex.ordered = true;
-  rounds_[ref.round - discarded_ - 1].ordered.add(ref.author, stake_.members());
+  round.ordered.add(author, stake_.members());
   unordered_with_requests_ -= !vertex.block->requests.empty();
   return &vertex;
 }
 
 void MysticetiDag::mark_parents_ordered(const MysticetiBlock& block, std::vector<MysticetiBlockPtr>& marked) {
-  each_parent(block, &Round::ordered, [&](const MysticetiRef& ref, const Round& kept, std::size_t at) {
-    if (!kept.vertices[at].ordered) marked.push_back(mark_ordered(ref)->block);
+  each_parent(block, &Round::ordered, [&](std::uint64_t number, std::uint32_t author, std::size_t at) {
+    if (const Vertex* vertex = mark_ordered(kept(number), author, at)) marked.push_back(vertex->block);
   });
 }
 
 void MysticetiDag::mark_executed(const MysticetiRef& ref, std::uint64_t slot) {
-  std::uint64_t& executed_in = stored(ref).executed_in;
+  std::uint64_t& executed_in = kept(ref.round).vertices[position(ref)].executed_in;
   executed_in = std::min(executed_in, slot);
 }
 

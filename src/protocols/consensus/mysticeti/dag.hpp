@@ -19,7 +19,6 @@ namespace conclave {
 class MysticetiDag {
  public:
   struct Vertex {
-    Digest digest;
     /// The block, or null while its author has none in this round.
     MysticetiBlockPtr block;
     /// The position of the block in the order of acceptance, from 1.
@@ -51,10 +50,16 @@ class MysticetiDag {
   /// Returns the block's vertex, or nullptr if it is not stored. Requires an author of the group.
   const Vertex* find(const MysticetiRef& ref) const;
   /// The position of a block in its round(), which never changes. Requires that it is stored.
-  std::size_t position(std::span<const Vertex> vertices, const MysticetiRef& ref) const {
-    return equivocators_.contains(ref.author) ? search(vertices, ref) : ref.author;
+  std::size_t position(const MysticetiRef& ref) const {
+    return equivocators_.contains(ref.author) ? search(kept(ref.round), ref.author, mysticeti_ref_hash(ref))
+                                              : ref.author;
   }
-  bool has_equivocated(std::uint32_t author) const { return equivocators_.contains(author); }
+  /// The same for the parent with this index, which is of the round `number`.
+  std::size_t position(std::uint64_t number, const MysticetiParentIndex& parents, std::size_t at) const {
+    const std::uint32_t author = parents.authors[at];
+    return equivocators_.contains(author) ? search(kept(number), author, parents.hashes[at]) : author;
+  }
+  const VoteSet& equivocators() const { return equivocators_; }
   /// The index of the first parent from `from` on that is neither stored nor collected, or the number of parents.
   std::size_t first_missing(const MysticetiBlock& block, std::size_t from = 0) const;
   /// The positions of the blocks of a round that `from` descends from. Requires a round above collected().
@@ -79,27 +84,33 @@ class MysticetiDag {
   void discard(std::uint64_t through);
 
  private:
-  /// Every new block visits this part of nearly all vertices of the previous round, so it is kept small and apart.
-  struct ParentMark {
-    /// A hash of the vertex's digest, or 0 without a block.
-    std::uint64_t digest_hash = 0;
-    std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
-  };
+  /// Each list has an entry for each vertex. They are apart because every new block reads nearly all hashes of a round.
   struct Round {
     std::vector<Vertex> vertices;
-    std::vector<ParentMark> marks;  ///< There is one for each vertex.
-    WeightedVotes authors;
+    std::vector<std::uint64_t> hashes;  ///< The block's mysticeti_ref_hash(), or 0 without a block.
+    std::vector<std::uint64_t> first_child_rounds;
+    WeightedVotes authors{};
     VoteSet with_next_child{};  ///< The authors of the blocks that have a child in the next round.
     VoteSet ordered{};          ///< The authors of the blocks that are ordered.
+
+    void resize(std::size_t size) {
+      // Only equivocators make a round grow, and doubling would waste almost half of the DAG's memory.
+      if (size > vertices.capacity()) vertices.reserve(size + size / 16);
+      vertices.resize(size);
+      hashes.resize(size);
+      first_child_rounds.resize(size, std::numeric_limits<std::uint64_t>::max());
+    }
   };
-  /// Returns the block's position, or the size of `vertices` if it is not among them.
-  std::size_t search(std::span<const Vertex> vertices, const MysticetiRef& ref) const;
-  Vertex& stored(const MysticetiRef& ref) {
-    std::vector<Vertex>& vertices = rounds_[ref.round - discarded_ - 1].vertices;
-    return vertices[position(vertices, ref)];
-  }
-  /// Calls `visit(ref, round, position)` for each parent above collected(). Of the previous round, it skips the authors
-  /// in `settled`, unless they have equivocated. Requires that no parent is missing.
+  static constexpr std::size_t kAbsent = std::numeric_limits<std::size_t>::max();
+
+  /// Requires a round that is stored.
+  const Round& kept(std::uint64_t number) const { return rounds_[number - discarded_ - 1]; }
+  Round& kept(std::uint64_t number) { return rounds_[number - discarded_ - 1]; }
+  /// Returns the position of the author's block with this hash, or kAbsent.
+  std::size_t search(const Round& round, std::uint32_t author, std::uint64_t hash) const;
+  const Vertex* mark_ordered(Round& round, std::uint32_t author, std::size_t position);
+  /// Calls `visit(number, author, position)` for each parent above collected(). It skips the authors in the `settled`
+  /// of each round, unless they have equivocated. Requires that no parent is missing.
   template <class Visit>
   void each_parent(const MysticetiBlock& block, VoteSet Round::*settled, const Visit& visit);
 

@@ -104,11 +104,16 @@ class MysticetiFetcher {
     std::uint64_t round = 0;
   };
   using SuspendedBlocks = std::map<MysticetiRef, Suspended>;
-  using Children = std::multimap<MysticetiRef, SuspendedBlocks::iterator>;
+  /// The suspended blocks that wait for one parent, in the order in which they have begun to.
+  using Children = std::vector<SuspendedBlocks::iterator>;
 
-  void wait_or_release(const MysticetiDag& dag, Children::node_type waiting);
+  /// Returns nullptr unless the block is suspended.
+  const Suspended* find_suspended(const MysticetiRef& ref) const;
+  /// Returns the first suspended block by round and author that the predicate accepts, or nullptr.
+  template <class Accepts>
+  const Suspended* lowest_suspended(const Accepts& accepts) const;
+  void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
   void evict_oldest(std::uint32_t author);
-  SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
   bool distrusts(std::uint32_t peer) const { return equivocators_.contains(peer) || late_peers_.contains(peer); }
   bool doubtful(const Suspended& child) const { return distrusts(child.source); }
   /// True if a block that is not doubtful waits for this one, directly or through others.
@@ -136,11 +141,11 @@ class MysticetiFetcher {
   std::uint64_t suspended_max_;
   PeerRotation rotation_;
 
-  SuspendedBlocks suspended_;
-  /// The suspended blocks, by the parent that each waits for.
-  Children children_;
-  /// The number of suspended blocks of each author.
-  std::vector<std::uint64_t> suspended_of_;
+  /// The suspended blocks of each author. Under loss most blocks wait, so a single map would be slow to search.
+  std::vector<SuspendedBlocks> suspended_;
+  std::size_t suspended_count_ = 0;
+  /// The suspended blocks, by the parent that each waits for. No list is empty.
+  std::map<MysticetiRef, Children> children_;
   std::vector<MysticetiBlockPtr> ready_;
   /// The block that take_ready() has returned last. Its children have not been released yet.
   MysticetiBlockPtr taken_;
