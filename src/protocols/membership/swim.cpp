@@ -92,10 +92,13 @@ void Swim::begin(const View& view, bool rejoining, Outbox& out) {
     out.set_timer({.name = kReconnect}, random_phase(view, options_.reconnect_interval));
 
   // A refutation may have been missed during the downtime, so each suspicion gets its whole timeout again.
-  for (auto& [member, suspicion] : suspicions_) {
+  for (const MemberList::Entry& entry : list_.differences()) {
+    if (entry.state != MemberState::suspect) continue;
+    Suspicion& suspicion = suspicions_[entry.suspicion];
     suspicion.since = view.now;
     const auto confirmations = static_cast<std::uint32_t>(suspicion.accusers.size() - 1);
-    out.set_timer({.name = kSuspicion, .id = index(member)}, options_.suspicion_lasts(suspicion.known, confirmations));
+    out.set_timer({.name = kSuspicion, .id = index(entry.member)},
+                  options_.suspicion_lasts(suspicion.known, confirmations));
   }
 
   join_wait_periods_ = 0;
@@ -105,6 +108,7 @@ void Swim::begin(const View& view, bool rejoining, Outbox& out) {
 void Swim::on_message(const View& view, AgentId from, const Record& message, Outbox& out) {
   const MemberUpdates* updates = swim_updates(message);
   if (!updates || !group_.contains(from)) return;
+  list_.prefetch_for(updates->entries.size());
   if (const auto* list = message.as<SwimExchange>()) return on_exchange(view, from, *list, out);
 
   for (const MemberUpdate& update : updates->entries) apply(view, update, Spread::yes, out);
@@ -264,21 +268,26 @@ void Swim::on_suspect(const View& view, const MemberUpdate& update, Spread sprea
   const MemberList::Entry known = list_[update.member];
   if (known.state == MemberState::dead) return;
   if (known.state == MemberState::suspect && update.incarnation == known.incarnation) {
-    // Nearly all of these updates are copies, which the entry shows without a search for the suspicion.
+    // Nearly all of these updates are copies, which the entry shows without a look at the suspicion.
     if (!known.is_confirmed && update.accuser != known.accuser) confirm(view, update, spread, out);
     return;
   }
 
   const Duration timeout = options_.suspicion_lasts(list_.known(), 0);
-  suspicions_[update.member] = {view.now, list_.known(), {update.accuser}};
+  const bool is_new = known.state != MemberState::suspect;
+  const auto place = is_new ? static_cast<std::uint32_t>(suspicions_.size()) : known.suspicion;
+  if (is_new) suspicions_.emplace_back();
+  suspicions_[place] = {update.member, view.now, list_.known(), {update.accuser}};
+
   out.set_timer({.name = kSuspicion, .id = index(update.member)}, timeout);
   out.emit(MemberSuspected{
       .member = update.member, .incarnation = update.incarnation, .accuser = update.accuser, .timeout = timeout});
   record(view, update, spread, out);
+  list_.set_suspicion(update.member, place);
 }
 
 void Swim::confirm(const View& view, const MemberUpdate& update, Spread spread, Outbox& out) {
-  Suspicion& suspicion = suspicions_.at(update.member);
+  Suspicion& suspicion = suspicions_[list_[update.member].suspicion];
   const auto confirmations = static_cast<std::uint32_t>(suspicion.accusers.size());
   if (confirmations > options_.confirmations_expected(suspicion.known)) return list_.mark_confirmed(update.member);
   if (std::ranges::find(suspicion.accusers, update.accuser) != suspicion.accusers.end()) return;
@@ -303,10 +312,17 @@ void Swim::on_suspicion_timeout(const View& view, AgentId member, Outbox& out) {
     on_dead(view, {member, entry.incarnation, MemberState::dead, self_}, Spread::yes, out);
 }
 
+void Swim::end_suspicion(const MemberList::Entry& suspect, Outbox& out) {
+  out.cancel_timer({.name = kSuspicion, .id = index(suspect.member)});
+  list_.set_suspicion(suspicions_.back().member, suspect.suspicion);
+  std::swap(suspicions_[suspect.suspicion], suspicions_.back());
+  suspicions_.pop_back();
+}
+
 void Swim::record(const View& view, const MemberUpdate& update, Spread spread, Outbox& out) {
+  const MemberList::Entry known = list_[update.member];
+  if (known.state == MemberState::suspect && update.state != MemberState::suspect) end_suspicion(known, out);
   list_.set(update, view.now + options_.gossip_to_dead);
-  if (update.state != MemberState::suspect && suspicions_.erase(update.member) > 0)
-    out.cancel_timer({.name = kSuspicion, .id = index(update.member)});
 
   if (spread == Spread::no) return;
   queue_.add(update);
@@ -341,6 +357,8 @@ void Swim::schedule_gossip(const View& view, Outbox& out) {
 
 void Swim::gossip(const View& view, Outbox& out) {
   gossip_scheduled_ = false;
+  list_.prefetch_for(queue_.size());
+
   // The recently dead are included, so that a member that was declared dead by mistake can refute.
   const auto listens = [](const MemberList::Entry& entry) {
     return entry.state != MemberState::dead || entry.recently_dead;

@@ -53,6 +53,7 @@ class Swim final : public Protocol {
     AgentId target;
   };
   struct Suspicion {
+    AgentId member;
     Time since;
     std::uint32_t known;            ///< The size of the list at that time, which fixes the timeouts.
     std::vector<AgentId> accusers;  ///< The first accuser, followed by those that confirmed.
@@ -83,6 +84,7 @@ class Swim final : public Protocol {
   void confirm(const View& view, const MemberUpdate& update, Spread spread, Outbox& out);
   void on_dead(const View& view, const MemberUpdate& update, Spread spread, Outbox& out);
   void on_suspicion_timeout(const View& view, AgentId member, Outbox& out);
+  void end_suspicion(const MemberList::Entry& suspect, Outbox& out);
   void record(const View& view, const MemberUpdate& update, Spread spread, Outbox& out);
 
   // Dissemination
@@ -105,7 +107,8 @@ class Swim final : public Protocol {
   const bool replaces_crashed_instance_;
   MemberList list_;
   UpdateQueue queue_;
-  std::map<AgentId, Suspicion> suspicions_;
+  /// There is one for each suspect, in no particular order. The suspect's entry has its position.
+  std::vector<Suspicion> suspicions_;
   KeyedPermutation probe_order_;
   std::uint32_t probe_position_;
   std::optional<Probe> probe_;

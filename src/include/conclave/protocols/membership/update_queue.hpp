@@ -26,6 +26,8 @@ class UpdateQueue {
   std::vector<MemberUpdate> take(std::size_t count, std::uint32_t limit, const IsCurrent& is_current) {
     std::vector<MemberUpdate> taken;
     std::vector<std::uint32_t> transmissions;
+    taken.reserve(std::min(count, size_));
+    transmissions.reserve(taken.capacity());
     for (std::uint32_t sent = 0; sent < by_transmissions_.size() && size_ > 0; sent++) {
       std::vector<MemberUpdate>& updates = by_transmissions_[sent];
       for (; !updates.empty() && taken.size() < count; updates.pop_back(), size_--) {
