@@ -80,6 +80,23 @@ class SecretData(ApplicationTest):
         self.assertEqual("new", (self.folder / "results/out/outputs/node-0/home/old_keys/new.pem").read_text())
         self.assertIn("outputs/node-0/home/old_keys/app.log.2", self.files_with_secret("--copy-data"))
 
+    def test_a_copy_of_a_file_is_not_kept(self):
+        with contextlib.closing(sqlite3.connect(self.folder / "shop.db")) as database:
+            database.executescript(f"create table keys (key); insert into keys values ('{SECRET}')")
+        self.application(f"""
+            import os, shutil, sqlite3
+            shutil.copy("credentials.json", "backup")
+            os.rename("backup", "backup.1")
+            shutil.copy2("backup.1", "backup.2")
+            shutil.copyfile("{self.folder}/credentials.json", "{self.folder}/by_path")
+            sqlite3.connect("shop.db").backup(sqlite3.connect("backup.db"))
+            sqlite3.connect("shop.db").execute("vacuum into 'small.db'")
+            open("new", "w").close()
+            shutil.copy("new", "newer")
+            """, options="folder: .")
+        self.assertEqual([], self.files_with_secret())
+        self.assertEqual(["new", "newer"], self.files(self.folder / "results/out/outputs/node-0/home"))
+
     def test_a_file_that_is_rewritten_is_not_kept(self):
         self.application("""
             import os, pathlib

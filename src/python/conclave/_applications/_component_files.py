@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator, NamedTuple, NoReturn
 
 from .._interpreter import _cleanup, _machine, _open_files
 from .._interpreter._imports import after_import, finder, is_third_party
-from .._interpreter._path_changes import absolute, holds_no_data
+from .._interpreter._path_changes import COPY, absolute, holds_no_data
 from .._interpreter._versions import imported_by
 from .._interpreter._warnings import note, remark
 from .._native import native
@@ -49,7 +49,8 @@ class _BeforeFirstChange:
         return _begin_changes().copy_of(path, folder, changes) if is_needed else ""
 
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if any(_is_real_data(path) for path, _ in _open_files.changes_of(event, arguments)):
+        paths = [absolute(arguments[1])] if event == COPY else [path for path, _ in _open_files.changes_of(event, arguments)]
+        if any(map(_is_real_data, paths)):
             _begin_changes().audit(event, arguments)
 
 

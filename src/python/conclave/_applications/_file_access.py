@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, Callable
 from .._interpreter import _confinement, _open_files
 from .._interpreter._imports import finder
 from .._interpreter._open_files import is_private
-from .._interpreter._path_changes import CHANGES, LISTINGS, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
+from .._interpreter._path_changes import CHANGES, COPY, LISTINGS, WRITE, WRITING_FLAGS, Change, absolute, holds_no_data
 from .._interpreter._reads import Question
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
@@ -111,6 +111,8 @@ class FileAccess:
                     self.mirror.fill(self.mirror.resolve(path, question=Question.TYPE))
             elif event == "sqlite3.connect":
                 self._prepare_database(arguments[0])
+            elif event == COPY:
+                self._note_copy(*arguments)
             elif not isinstance(arguments[0], int):
                 self._prepare_open(absolute(arguments[0]), arguments[2] if event == "open" else os.O_RDONLY)
 
@@ -130,6 +132,13 @@ class FileAccess:
                 self._unsynced.before_truncation(resolved, 0)
             if self._unsynced and flags & os.O_DSYNC:
                 self._unsynced.note_synced_writes(path)
+
+    def _note_copy(self, given_source: Any, given_target: Any) -> None:
+        source = self.copy_of(given_source, None, False) or absolute(given_source)
+        target = self.copy_of(given_target, None, True) or absolute(given_target)
+        if source and is_private(target):
+            if not is_private(source) or self.mirror.stems_from_data(self.mirror.resolve(source)):
+                self.mirror.note_copy_of_data(self.mirror.resolve(target))
 
     def _is_folder(self, path: str) -> bool:
         return os.path.isdir(self.mirror.resolve(path) if is_private(path) else path)

@@ -23,6 +23,7 @@ from typing import Callable
 from .._interpreter import _open_files
 from .._interpreter._reads import Question
 from .._stdlib._determinism import START_OF_RUN
+from ._database_snapshots import LOG_SUFFIXES
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
 from ._packed_files import may_pack_shell_value
@@ -30,7 +31,6 @@ from ._stubs import make_stub, real_entry_in, real_entry_of, target_of
 from ._whole_files import keeping_times
 
 LINKS_MAX = 40  # in one path, as on Linux
-_SQLITE_LOGS = ("-wal", "-shm", "-journal")
 
 
 class Mirror:
@@ -46,6 +46,7 @@ class Mirror:
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # the real path of each file that has been copied
         self._first_paths: dict[str, str] = {}  # by the new path of each entry that has been renamed or linked
+        self._copies_of_data: set[str] = set()  # the first paths of the files to which the program has copied the user's
         os.mkdir(top)
 
     def add_folder(self, real: str) -> None:
@@ -199,14 +200,22 @@ class Mirror:
             above = above.rpartition(os.sep)[0]
         return self._first_paths[above] + path.removeprefix(above) if above else path
 
-    def holds_data(self, path: str) -> bool:
-        """Whether a written file stems from one of the user's files, by its present path or by its first one.
+    def note_copy_of_data(self, path: str) -> None:
+        """The program copies one of the user's files to this resolved path."""
+        self._copies_of_data.add(self.first_path_of(path))
 
-        The logs of a database belong to it. A compressed file with a value from the shell counts too.
+    def stems_from_data(self, path: str) -> bool:
+        """Whether a file is one of the user's or a copy of one, by its present path or by its first one.
+
+        The logs of a database belong to it.
         """
-        copies = [each for each in (path, self.first_path_of(path)) if each.startswith(self.top + os.sep)]
-        originals = {each.removeprefix(self.top).removesuffix(end) for each in copies for end in ("", *_SQLITE_LOGS)}
-        return any(map(os.path.isfile, originals)) or may_pack_shell_value(path)
+        paths = {each.removesuffix(end) for each in (path, self.first_path_of(path)) for end in ("", *LOG_SUFFIXES)}
+        originals = [each.removeprefix(self.top) for each in paths if each.startswith(self.top + os.sep)]
+        return any(map(os.path.isfile, originals)) or not paths.isdisjoint(self._copies_of_data)
+
+    def holds_data(self, path: str) -> bool:
+        """Whether a result folder keeps this written file only on request."""
+        return self.stems_from_data(path) or may_pack_shell_value(path)
 
     def prepare_read(self, path: str) -> None:
         """Lists the real file for the result folder. A small one is copied, so that its locks are the agent's own."""

@@ -36,7 +36,8 @@ CHANGES = {
 WRITE = Change("opened `{}` for writing", existing=None, follows=True, question=Question.PERMISSIONS)
 WRITING_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
-PATH_EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *LISTINGS, *CHANGES})
+COPY = "shutil.copyfile"  # Its arguments are the source and the target, which are then opened.
+PATH_EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", COPY, *LISTINGS, *CHANGES})
 
 
 def absolute(path: Any, folder: int | None = None) -> str:

@@ -16,7 +16,7 @@ from .._native import native
 from ._audit_listeners import listen
 from ._differences import note_difference
 from ._sqlite_commits import Commits, commits_of
-from ._sqlite_files import audit_opened_file, own_database
+from ._sqlite_files import audit_backup, audit_opened_file, own_database
 from ._sqlite_locks import BUSY, after_other_processes, pragma_in, query, would_wait
 
 RETRY_SECONDS = (0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1)  # between attempts to get a lock; the last one repeats
@@ -179,6 +179,7 @@ class _Connection(_Base):  # type: ignore[misc]
             self._conclave_commits.is_dirty = False
 
     def backup(self, target: Any, **options: Any) -> None:
+        audit_backup(self, target)
         copy = functools.partial(super().backup, target, **options)
         commits = getattr(target, "_conclave_commits", None)
         if commits:

@@ -12,10 +12,12 @@ from typing import Any
 from urllib.parse import quote
 
 from .._interpreter import _open_files
-from ._sqlite_locks import COMMENTS
+from .._interpreter._path_changes import COPY
+from ._sqlite_locks import COMMENTS, query
 
 # The rest of the statement is an expression for the file, which ATTACH follows with `AS name`. Both can follow SELECT.
-_OPENING = re.compile(rf"{COMMENTS}(?:attach\b(?:{COMMENTS}database\b)?|vacuum\b.*?\binto\b)", re.IGNORECASE | re.DOTALL)
+_OPENING = re.compile(rf"{COMMENTS}(?:attach\b(?:{COMMENTS}database\b)?|(?P<vacuum>vacuum)\b.*?\binto\b)",
+                      re.IGNORECASE | re.DOTALL)
 _BEFORE_PARAMETER = re.compile(r"\bas(?=\s*[?:@$]\w*[\s;]*\Z)", re.IGNORECASE)
 
 
@@ -43,3 +45,21 @@ def audit_opened_file(connection: Any, sql: object, parameters: Any = ()) -> Non
             selection = "SELECT " + _BEFORE_PARAMETER.sub(",", sql[found.end():])
             for row in sqlite3.Cursor(connection).execute(selection, parameters).fetchall():
                 sys.audit("sqlite3.connect", row[0])
+                if found["vacuum"]:
+                    _audit_copy(_main_file_of(connection), _open_files.database_file(row[0])[0])
+
+
+def audit_backup(source: Any, target: Any) -> None:
+    """Call it with the two connections, before the backup."""
+    with contextlib.suppress(sqlite3.Error, TypeError):  # the backup itself reports it
+        _audit_copy(_main_file_of(source), _main_file_of(target))
+
+
+def _main_file_of(connection: Any) -> str:
+    return str(query(connection, "PRAGMA database_list")[0][2])
+
+
+def _audit_copy(source: str, target: str) -> None:
+    """A database in memory has an empty path."""
+    if source and target and _open_files.file_guard:
+        _open_files.file_guard.audit(COPY, (source, target))
