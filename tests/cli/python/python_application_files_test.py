@@ -117,6 +117,29 @@ class PrivateFiles(FilesTest):
         real = subprocess.check_output([sys.executable, self.folder / "main.py", self.folder / "outside"], text=True).splitlines()
         self.assertEqual({"node[0]": real, "node[1]": real}, lines)
 
+    def test_each_way_to_an_absolute_path_finds_the_changes(self):
+        self.write("outside/old", "")
+        self.application("""
+            import bz2, os, pathlib, runpy, sqlite3, sys
+            outside = pathlib.Path(sys.argv[1])
+            bz2.open(outside / "packed", "w").close()
+            (outside / "v2").mkdir()
+            (outside / "v2/plugin.py").write_text("print('plugin')")
+            os.symlink(outside / "v2", outside / "current")
+            runpy.run_path(f"{outside}/current/plugin.py")
+            database = sqlite3.connect(outside / "db")
+            database.executescript("PRAGMA journal_mode = WAL; CREATE TABLE t (x)")
+            print((outside / "current").resolve(), (outside / "db-wal").exists(), sorted(map(os.fspath, os.scandir(outside))))
+            os.chdir(outside)
+            os.rename("old", "new")
+            print((outside / "old").exists(), (outside / "new").exists())
+            """, options=f"arguments: ['{self.folder.resolve() / 'outside'}']")
+        lines = self.output()
+        self.assertEqual(["old"], self.files(self.folder / "outside"))
+
+        real = subprocess.check_output([sys.executable, self.folder / "main.py", self.folder.resolve() / "outside"], text=True)
+        self.assertEqual({"node[0]": real.splitlines()}, lines)
+
     def test_changes_elsewhere_are_private_refused_or_reported(self):
         code = """
             import contextlib, os, sqlite3, sys

@@ -49,10 +49,13 @@ def install() -> None:
     _mirror_calls.install()
 
     redirections: dict[str, Callable[..., Any]] = {name: functools.partial(_call, paths) for name, paths in _PATHS.items()}
-    redirections |= {"open": _open_descriptor, "mkdir": _make_folder}
+    redirections |= {"open": _open_descriptor, "mkdir": _make_folder, "chdir": _enter_folder, "scandir": _scan_folder,
+                     "symlink": _make_link, "readlink": _read_link}
 
     replaced = {id(original := getattr(os, name)): _replace(os, name, original, each) for name, each in redirections.items()}
-    replaced[id(io.open)] = builtins.open = _replace(io, "open", io.open, _open_file)
+    original = io.open
+    replaced[id(original)] = builtins.open = _replace(io, "open", original, _open_file)
+    _replace(io, "open_code", io.open_code, functools.partial(_call, _READ))
     for name in ("stat", "listdir"):  # for importlib
         _replace(posix, name, getattr(posix, name), redirections[name])
 
@@ -120,6 +123,30 @@ def _call(paths: list[_Path], original: Callable[..., Any], /, *given: Any, **op
 def _make_folder(original: Callable[..., Any], /, path: Any, *arguments: Any, **options: Any) -> Any:
     is_new = options.get("dir_fd") is not None or not os.path.lexists(path)
     return _call([_Path(is_new)], original, path, *arguments, **options)
+
+
+def _enter_folder(original: Callable[..., Any], /, path: Any) -> Any:
+    """The changes through relative paths then reach the copy directly, so all of it must hide the real folder."""
+    return _call([_Path(bool(_open_files.file_guard.copy_of(path, None, False)))], original, path)
+
+
+def _scan_folder(original: Callable[..., Any], /, path: Any = os.curdir) -> Any:
+    entries = _call(_READ, original, path)
+    return entries.shown_below(path) if _open_files.file_guard.copy_of(path, None, False) else entries
+
+
+def _make_link(original: Callable[..., Any], /, src: Any, dst: Any, *arguments: Any, **options: Any) -> Any:
+    """The kernel follows the link, so an absolute target must name the copy."""
+    target = [_Path(False, "src")] if os.path.isabs(src) else []
+    return _call(target + _PATHS["symlink"], original, src, dst, *arguments, **options)
+
+
+def _read_link(original: Callable[..., Any], /, path: Any, **options: Any) -> Any:
+    """A link with a real path shows a real target."""
+    target, access = _call(_READ, original, path, **options), _open_files.file_guard
+    if not access.copy_of(path, options.get("dir_fd"), False):
+        return target
+    return target.removeprefix(os.fsencode(access.mirror.top) if isinstance(target, bytes) else access.mirror.top)
 
 
 def _open_descriptor(original: Callable[..., Any], /, path: Any, flags: int, *arguments: Any, **options: Any) -> Any:

@@ -169,6 +169,9 @@ class FileAccess:
             return
 
         resolved = self.mirror.resolve(path)
+        if self.mirror.is_diverted(resolved):
+            for suffix in LOG_SUFFIXES:
+                self.mirror.divert(resolved.removeprefix(self.mirror.top) + suffix)
         if self._unsynced and writes:
             self._unsynced.open_database(resolved)
         if (real := real_entry_of(resolved)) and _has_write_ahead_log(real):  # even a reader creates files beside it

@@ -115,6 +115,12 @@ class _Entries:
             paths = [(each, os.path.join(folder, os.fsdecode(each.name))) for each in entries]
         self._left = iter([_StubEntry(each, path) if each.is_symlink() and real_entry_of(path) else each for each, path in paths])
 
+    def shown_below(self, folder: Any) -> "_Entries":
+        """The program has named a real folder, whose copy has been read."""
+        convert = os.fsencode if isinstance(os.fspath(folder), bytes) else os.fsdecode
+        self._left = iter([_ShownEntry(each, convert(each.name), folder) for each in self._left])
+        return self
+
     def __iter__(self) -> "_Entries":
         return self
 
@@ -150,6 +156,19 @@ class _StubEntry:
 
     def stat(self, *, follow_symlinks: bool = True) -> os.stat_result:
         return os.stat(self._stub)
+
+
+class _ShownEntry:
+    """An os.DirEntry of a copy, with the path of the real entry."""
+
+    def __init__(self, entry: Any, name: Any, folder: Any) -> None:
+        self._entry, self.name, self.path = entry, name, os.path.join(folder, name)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._entry, name)
+
+    def __fspath__(self) -> Any:
+        return self.path
 
 
 def _measure_real_files(module: Any) -> None:
