@@ -150,6 +150,25 @@ class Memory(ApplicationTest):
                          more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 2s, lasts: 1s }]")
         self.assertEqual({"node[0]": ["6", "0"], "node[1]": ["0"]}, self.output())
 
+    def test_what_a_standard_function_sets_belongs_to_one_life(self):
+        self.application("""
+            import logging, sqlite3, sys, time, urllib.request, warnings
+            class Handler(urllib.request.BaseHandler):
+                def data_open(self, request): return "own"
+                handler_order = 0
+            if sys.argv[1] == "0" and not time.monotonic():
+                urllib.request.install_opener(urllib.request.build_opener(Handler))
+                logging.setLogRecordFactory(lambda *arguments: Handler())
+                sqlite3.register_converter("shop", Handler)
+                warnings.filterwarnings("error", "shop")
+            time.sleep(1)
+            print(sum([urllib.request.urlopen("data:,") == "own", type(logging.makeLogRecord({})) is not logging.LogRecord,
+                       "SHOP" in sqlite3.converters, warnings.filters[0][0] == "error"]))
+            time.sleep(2)
+            """, count=2, options="arguments: ['{rank}']",
+                         more="faults: [{ behaviour: process_kill, agents: 'node[0]', at: 2s, lasts: 1s }]")
+        self.assertEqual({"node[0]": ["4", "0"], "node[1]": ["0"]}, self.output())
+
     def test_a_patch_of_a_standard_module_belongs_to_one_life(self):
         self.application("""
             import os, string, sys, time, unittest.mock

@@ -1,8 +1,9 @@
 """One life of an application. All agents share one interpreter, so a process puts its own state in place for each of its steps.
 
 That state is its modules, `sys.argv`, `sys.path`, environment, working directory, process id, default socket timeout, event loop
-policy, umask, `atexit` functions, handlers and levels of `logging`, and types of `mimetypes`. It also has the entries that it puts
-into `builtins`, `sys`, its loggers and the dialects of `csv`, and its patches of other standard modules (_own_entries.py).
+policy, umask, `atexit` functions, handlers and levels of `logging`, filters of `warnings`, and types of `mimetypes`. It also has
+the entries that it puts into `builtins`, `sys`, its loggers and the tables of `csv` and `sqlite3`, and the variables of other
+standard modules that it assigns, directly or through their functions (_own_entries.py).
 
 When the main thread ends, the process waits for its other threads unless they are daemons, calls its `atexit` functions and closes
 its sockets. os._exit() only closes the sockets.
@@ -26,6 +27,7 @@ import sys
 import tempfile
 import threading
 import types
+import warnings
 import weakref
 from importlib.machinery import ModuleSpec, SourceFileLoader
 from typing import Any, Callable, Iterable, NoReturn
@@ -128,6 +130,7 @@ class Process:
             (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}), (posix, {"environ": encoded}),
             (tempfile, {"tempdir": temporary, "_name_sequence": None}),
             (logging, {"_handlerList": [], "_handlers": weakref.WeakValueDictionary()}), (logging.root.manager, {"_disable": 0}),
+            (warnings, {"filters": list(warnings.filters), "showwarning": warnings.showwarning}),
             (threading, {"main_thread": lambda: main}), (asyncio.events, {"_event_loop_policy": None}),
             (atexit, {"register": self._register, "unregister": self._unregister}),
             (signal, {"alarm": _refuse_alarm, "pause": _wait_for_signal, "sigwait": _wait_for_signal}),
@@ -419,6 +422,8 @@ def _watch_standard_module(name: str, members: Iterable[str]) -> None:
             module = sys.modules.get(each)
             if type(module) is types.ModuleType:  # noqa: E721
                 module.__class__ = _StandardModule
+            if current and type(module) is _StandardModule:
+                current.entries.add_settings(module)
 
 
 _get_shared_logger, _import_unseen_module = logging.getLogger, importlib.import_module
