@@ -2,6 +2,7 @@
 
 import os
 import re
+import sqlite3
 import textwrap
 import unittest
 
@@ -135,6 +136,26 @@ class PythonInputs(CliTest):
         module.write_text("PRICE = 2")
         os.utime(module, (1, 1))
         self.assertEqual(2, self.runs_done(**path))
+
+    def test_the_data_files_of_an_installed_package(self):
+        path = {"PYTHONPATH": str(self.folder / "site-packages")}
+        for name in ("__init__.py", "opened/a", "loaded/a"):
+            self.write(f"site-packages/shop/{name}", "")
+        self.define("import pkgutil, shop; open(shop.__path__[0] + '/opened/a').close(); pkgutil.get_data('shop', 'loaded/a')")
+        self.assertEqual([2, 0], [self.runs_done(**path), self.runs_done(**path)])
+        for name in ("opened", "loaded"):
+            self.write(f"site-packages/shop/{name}/a", "changed")
+            self.assertEqual(2, self.runs_done(**path))
+
+    def test_a_commit_in_the_log_of_a_database_that_is_only_read(self):
+        for number, agents in enumerate(([], [APPLICATION])):
+            database = sqlite3.connect(path := self.folder / f"{number}.db")
+            self.addCleanup(database.close)
+            database.executescript("pragma journal_mode = wal; create table t (a)")
+            self.define(f"sqlite3.connect('file:{path}?mode=ro', uri=True).execute('select * from t').fetchall()", *agents)
+            self.assertEqual([2, 0], [self.runs_done(), self.runs_done()])
+            database.executescript("insert into t values (1)")
+            self.assertEqual(2, self.runs_done())
 
     def test_a_file_that_only_some_runs_change_is_no_input_of_the_others(self):
         self.define("""

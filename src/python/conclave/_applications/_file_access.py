@@ -28,7 +28,6 @@ if TYPE_CHECKING:  # They import asyncio, which other components may not need.
     from ._syncs import Syncs
 
 REPORTS_MAX = 10  # in one execution
-_SQLITE_WAL_HEADER = (18, b"\x02")  # the offset and the value of the byte that marks the journal mode WAL
 _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
                "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
 
@@ -57,12 +56,6 @@ def _question_of_open(flags: int) -> Question:
     if flags & (os.O_TRUNC | os.O_EXCL):
         return Question.PERMISSIONS
     return Question.SIZE if flags & os.O_WRONLY else Question.CONTENT
-
-
-def _has_write_ahead_log(database: str) -> bool:
-    offset, mark = _SQLITE_WAL_HEADER
-    with open(database, "rb") as file:
-        return file.read(offset + 1)[offset:] == mark
 
 
 class FileAccess:
@@ -174,7 +167,7 @@ class FileAccess:
                 self.mirror.divert(resolved.removeprefix(self.mirror.top) + suffix)
         if self._unsynced and writes:
             self._unsynced.open_database(resolved)
-        if (real := real_entry_of(resolved)) and _has_write_ahead_log(real):  # even a reader creates files beside it
+        if (real := real_entry_of(resolved)) and _open_files.has_write_ahead_log(real):
             self.mirror.copy_file(resolved)
         if not real_entry_of(resolved):
             for suffix in LOG_SUFFIXES:

@@ -13,6 +13,7 @@ from ._path_changes import CHANGES, WRITE, WRITING_FLAGS, Change, absolute
 from ._reads import Question
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
+_SQLITE_WAL_HEADER = (18, b"\x02")  # the offset and the value of the byte that marks the journal mode WAL
 MIRROR_NAME = "files"  # within the folder of an application
 TEMPORARY_PREFIX = "conclave-application-"
 COMMAND_PREFIX = f"{TEMPORARY_PREFIX}{posix.urandom(6).hex()}-"  # begins the temporary folders of this process and its forks
@@ -70,7 +71,10 @@ def ask_about_original(question: Question, path: str) -> None:
 
 
 def note_open(path: object, mode: object, flags: int) -> None:
-    """Takes the arguments of the audit event `open`. An import counts as a read of its source, not of its cache."""
+    """Takes the arguments of the audit event `open`. An import counts as a read of its source, not of its cache.
+
+    A loader also reads the data files of its package, for pkgutil.get_data().
+    """
     global _any_opened
     caller = sys._getframe(1).f_back
     writes = bool(flags & (os.O_WRONLY | os.O_RDWR))
@@ -78,6 +82,8 @@ def note_open(path: object, mode: object, flags: int) -> None:
         source = None if writes else getattr(caller.f_locals.get("self"), "path", None)
         note_use(source)
         note_module(_absolute(source))
+        if source and path != source:
+            ask(Question.CONTENT, _absolute(path))
         return
 
     if name := _absolute(path):
@@ -99,6 +105,15 @@ def database_file(path: object) -> tuple[str, bool]:
         from urllib.parse import unquote, urlsplit
         name, query = unquote(urlsplit(name).path), urlsplit(name).query
     return "" if name == ":memory:" or "mode=memory" in query else name, "mode=ro" not in query
+
+
+@copying()
+def has_write_ahead_log(database: str) -> bool:
+    """Even a reader of such a database changes the files beside it, and those can hold the latest commits."""
+    offset, mark = _SQLITE_WAL_HEADER
+    with contextlib.suppress(OSError, ValueError), open(database, "rb") as file:
+        return file.read(offset + 1)[offset:] == mark
+    return False
 
 
 def changes_of(event: str, arguments: tuple[Any, ...]) -> list[tuple[str, Change]]:
@@ -138,9 +153,15 @@ def note_scan(path: object) -> None:
 def note_data(name: str, flags: int) -> None:
     """The code opens this absolute path with the flags of os.open()."""
     reads, writes = not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), bool(flags & (os.O_WRONLY | os.O_RDWR))
-    if not (name.startswith((private_folder, "/dev/", "/proc/")) or is_installed(name)):
+    if name.startswith((private_folder, "/dev/", "/proc/")):
+        return
+
+    # A package's own caches carry no state of the user, but its data files are inputs.
+    if not is_installed(name):
         _carried_files.note_use(name, reads)
         _reads.note_open(name, reads, writes)
+    elif reads:
+        _reads.note_read(name)
 
 
 def _absolute(path: object) -> str:

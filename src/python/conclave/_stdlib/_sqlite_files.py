@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from .._interpreter import _open_files
-from .._interpreter._path_changes import COPY
+from .._interpreter._path_changes import COPY, absolute
 from ._sqlite_locks import COMMENTS, query
 
 # The rest of the statement is an expression for the file, which ATTACH follows with `AS name`. Both can follow SELECT.
@@ -34,7 +34,9 @@ def own_database(given: Any) -> Any:
     if is_uri and not file and _open_files.application:
         return f"file:{name}-{os.getpid()}?{query}&mode=memory" if name and "cache=shared" in query else given
 
-    copy = access.copy_of(file, None, writes)
+    # A private file is not examined, because closing it would release the locks of its other connections.
+    is_real = not _open_files.is_private(absolute(file))
+    copy = access.copy_of(file, None, writes or (is_real and access.protects and _open_files.has_write_ahead_log(file)))
     return given if not copy else f"file:{quote(os.fsencode(copy))}{mark}{query}" if is_uri else copy
 
 
