@@ -50,6 +50,12 @@ class PythonInputs(CliTest):
         self.define('during_run = (HERE / ".settings/table").read_text')
         self.assert_depends_on(".settings/table")
 
+    def test_a_file_in_another_working_directory(self):
+        for name, start in (("import", ""), ("run", "during_run = lambda: ")):
+            self.write(f"{name}/table", "1")
+            self.define(f"{start}(os.chdir('{name}'), open('table').close())")
+            self.assert_depends_on(f"{name}/table")
+
     def test_a_file_that_did_not_exist(self):
         self.define("""
             try:

@@ -1,7 +1,7 @@
 """Keeps the code of components that are no applications, such as protocols and checkers, from changing real files.
 
-They keep the real working directory, and share one mirror for each execution. It gets the changes of Python code, and a result
-folder keeps its files. The supervisor refuses the changes of compiled code (_compiled_code.py).
+Each execution begins in the real working directory, and has one mirror for them all. It gets the changes of Python code, and a
+result folder keeps its files. The supervisor refuses the changes of compiled code (_compiled_code.py).
 
 Most components change no file, so the mirror and its modules are loaded only at the first change.
 """
@@ -54,6 +54,7 @@ class _BeforeFirstChange:
             _begin_changes().audit(event, arguments)
 
 
+_command_folder = absolute(os.curdir)  # It is empty if the folder has been removed.
 _before_first_change = _BeforeFirstChange()
 _access: "ComponentAccess | None" = None
 _numbers = itertools.count()
@@ -160,7 +161,7 @@ def end_loading() -> None:
     """The files of the first execution of the modules belong to no run."""
     global _must_execute_again
     if not _is_executing:
-        _must_execute_again |= bool(_access or _findings)
+        _must_execute_again |= bool(_access or _findings) or absolute(os.curdir) != _command_folder
         _end_changes()
 
 
@@ -219,7 +220,12 @@ def _refuse(path: str, action: str) -> NoReturn:
 
 
 def _end_changes() -> None:
+    """The command's own paths are relative to its working directory, so the code's change of that ends too."""
     global _access
+    if absolute(os.curdir) != _command_folder:
+        with _open_files.copying(), contextlib.suppress(OSError):
+            posix.chdir(_command_folder)
+
     if not _access:
         return
     from ._root_folder import execution_root
@@ -231,10 +237,6 @@ def _end_changes() -> None:
 
 def _forget_copies(folder: str) -> None:
     """The standard library outlasts an execution. A handler of `logging` without a stream opens its file again."""
-    with contextlib.suppress(OSError):
-        if (current := os.getcwd()).startswith(folder):
-            posix.chdir(_open_files.with_real_paths(current + os.sep))
-
     if (tempfile := sys.modules.get("tempfile")) and str(tempfile.tempdir).startswith(folder):
         setattr(tempfile, "tempdir", None)
 
