@@ -430,6 +430,20 @@ class Ends(ApplicationTest):
         self.output()
         self.assertEqual([], list(temporary.iterdir()))
 
+    def test_a_kill_during_the_removal_of_a_folder_leaves_its_lock(self):
+        temporary = self.folder / "temporary"
+        temporary.mkdir()
+        self.environment["TMPDIR"] = str(temporary)
+        self.application("""
+            import ctypes, sys
+            def kill_at_lock(event, arguments, kill=getattr(ctypes.CDLL(None), "raise")):
+                if event == "os.remove" and arguments[0] == "lock":
+                    kill(9)
+            sys.addaudithook(kill_at_lock)
+            """, count=9)
+        self.conclave("run", "run.yaml", "--no-trace", environment=self.environment)
+        self.assertEqual([["lock"]], [self.files(each) for each in temporary.iterdir()])
+
     @only_in_full
     def test_the_explanation_of_a_kill_counts_no_writes_or_records(self):
         self.application("""

@@ -43,7 +43,7 @@ class RootFolder:
 
     @_unguarded()
     def remove(self) -> None:
-        shutil.rmtree(self.path, ignore_errors=True)
+        _remove_with_lock_last(self.path)
         os.close(self._lock)
 
 
@@ -84,4 +84,13 @@ def _remove_unless_locked(folder: str) -> None:
         if os.lstat(folder).st_uid == os.geteuid():
             with open(os.path.join(folder, _LOCK), "rb") as lock:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                shutil.rmtree(folder, ignore_errors=True)
+                _remove_with_lock_last(folder)
+
+
+def _remove_with_lock_last(folder: str) -> None:
+    """If this process is killed meanwhile, a later one finds the rest only by its lock."""
+    with contextlib.suppress(OSError):
+        for name in os.listdir(folder):
+            if name != _LOCK:
+                shutil.rmtree(os.path.join(folder, name), ignore_errors=True)
+    shutil.rmtree(folder, ignore_errors=True)
