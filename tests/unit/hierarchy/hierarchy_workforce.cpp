@@ -10,7 +10,14 @@
 namespace conclave {
 
 TEST_CASE("workforce: the search finds the best worker after any changes") {
-  constexpr std::uint32_t kWorkers = 60, kBranches = 15;
+  constexpr std::uint32_t kWorkers = 120, kBranches = 15;
+  std::uint32_t speeds = 0;
+  SUBCASE("of few speeds") {
+    speeds = 2;
+  }
+  SUBCASE("of many speeds") {
+    speeds = 100;
+  }
   std::uint64_t drawn = 0;
   const auto below = [&](std::uint32_t end) {
     return static_cast<std::uint32_t>(Stream(1, "workforce").at(drawn++) % end);
@@ -22,7 +29,7 @@ TEST_CASE("workforce: the search finds the best worker after any changes") {
   std::set<std::uint32_t> full;  // for the room 1
   for (int step = 0; step < 3000; step++) {
     workforce.set_free(agent(below(kWorkers)), some_time());
-    workforce.set_speed(agent(below(kWorkers)), 1 + below(2));
+    workforce.set_speed(agent(below(kWorkers)), 1 + below(speeds));
     workforce.set_branch(agent(below(kWorkers)), below(kBranches));
     const std::uint32_t changed = below(kBranches), refused = below(kBranches), near = below(kBranches);
     full.erase(changed) > 0 ? workforce.unmark(changed) : workforce.mark_full(*full.insert(changed).first, 1);
@@ -100,6 +107,23 @@ TEST_CASE("workforce: the search for a wide task asks about few of many equal wo
     workforce.book(choice.worker, choice.done, choice.slots, choice.memory);
   }
   CHECK(asked < 3 * 900);
+}
+
+TEST_CASE("workforce: the search asks about few of many workers with different speeds") {
+  constexpr std::uint32_t kWorkers = 1000, kTasks = 3000;
+  Workforce workforce;
+  for (std::uint32_t i = 0; i < kWorkers; i++) workforce.add(agent(i), {i, 1, 1000 + i * 7 % kWorkers}, Time());
+
+  std::uint32_t asked = 0;
+  const auto arrival = [&](std::uint32_t) {
+    asked++;
+    return Time();
+  };
+  for (std::uint32_t task = 0; task < kTasks; task++) {
+    const Workforce::Choice choice = workforce.soonest({.flops = 1000}, {}, Time(), arrival);
+    workforce.book(choice.worker, choice.done);
+  }
+  CHECK(asked < 10 * kTasks);
 }
 
 TEST_CASE("workforce: a full branch is asked once, and not at all when it is marked") {

@@ -268,21 +268,29 @@ class Forecast {
     }
     std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
     Time there = kFarFuture;
+    bool ignores_input = false;
     if (even_) {
       // A plain task is placed as if small inputs took the same time to each branch.
       const std::uint64_t ignored_bytes = details_of(job).constrained() ? 0 : kBulkBytes;
       std::set<std::uint32_t> holders;
-      for (const std::uint32_t before : tasks_[task].after)
-        if (tasks_[before].bytes > ignored_bytes) holders.insert(holders_[before].begin(), holders_[before].end());
+      for (std::size_t i = 0; i < job.after.size(); i++) {
+        const std::uint32_t before = job.after[i];
+        if (tasks_[before].bytes > ignored_bytes)
+          holders.insert(holders_[before].begin(), holders_[before].end());
+        else if (bytes_taken(tasks_, task, i) > 0)
+          ignores_input = true;
+      }
       if (root_ != kNobody) holders.erase(0);  // the root has made that result, and is no branch
       near.assign(holders.begin(), holders.end());
       there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));
     }
+    const auto soonest = [&](Workforce::Work work) {
+      work.may_arrive_early = ignores_input;
+      return workforce_.soonest(work, near, there, arrival);
+    };
     for (const bool by_role : {true, false})
-      if (const auto chosen = workforce_.soonest(work_of(task, by_role), near, there, arrival);
-          chosen.worker != kNobody)
-        return chosen;
-    return workforce_.soonest({job.flops, job.kind, false}, near, there, arrival);  // it fits no worker
+      if (const auto chosen = soonest(work_of(task, by_role)); chosen.worker != kNobody) return chosen;
+    return soonest({job.flops, job.kind, false});  // it fits no worker
   }
 
   Workforce::Work work_of(std::uint32_t task, bool by_role) const {

@@ -98,6 +98,8 @@ void Workforce::change_mark(std::uint32_t branch, std::uint32_t from, std::uint3
     const Slot& first = groups_[group->second].front();
     alike_.erase(with_mark(group->first, from), first.position);
     alike_.insert(with_mark(group->first, to), first);
+    if (speeds_.is_used())
+      for (const Slot& slot : groups_[group->second]) speeds_.note_change(slot.position);
   }
 }
 
@@ -123,6 +125,8 @@ void Workforce::take(std::uint32_t position) {
 void Workforce::move_free(std::uint32_t position, Time free) {
   Worker& worker = workers_[position];
   if (std::exchange(worker.free, free) == free) return;
+  speeds_.note_change(position);
+
   const std::uint32_t former = groups_.first_beside(position).position;
   groups_.replace(position, {free, worker.id, position});
   const Slot& first = groups_.first_beside(position);
@@ -185,6 +189,18 @@ const StartIndex::Tree& Workforce::bounds_for(const Work& work) const {
     if (!fits || !able(worker.kind, work)) return StartIndex::Bound();
     return StartIndex::Bound{start_at(worker, needs.cores, needs.memory, worker.free), worker.free, worker.id,
                              worker.kind.speed_at(needs.kind)};
+  });
+}
+
+const StartIndex::Tree& Workforce::bounds_by_speed(const Work& work) const {
+  const StartIndex::Needs needs{
+      .kind = work.kind, .by_role = work.by_role, .room = work.room, .skips_closed = work.skips_closed};
+  const auto speed_of = [&](std::uint32_t position) { return workers_[position].kind.speed; };
+
+  return speeds_.tree_of(needs, workers_.size(), speed_of, [&](std::uint32_t position) {
+    const Worker& worker = workers_[position];
+    if (!able(worker.kind, work) || may_skip(mark_of(worker.kind.branch), work)) return StartIndex::Bound();
+    return StartIndex::Bound{worker.free, worker.free, worker.id, worker.kind.speed_at(work.kind)};
   });
 }
 
@@ -281,6 +297,7 @@ void Workforce::set_speed(AgentId id, std::uint64_t speed) {
   take(known);
   workers_[known].kind.speed = speed;
   starts_.note_change(known, workers_.size());
+  speeds_.note_new_speed(known);
   put(known);
 }
 
@@ -289,6 +306,7 @@ void Workforce::set_branch(AgentId id, std::uint32_t branch) {
   if (workers_.at(known).kind.branch == branch) return;
   take(known);
   workers_[known].kind.branch = branch;
+  speeds_.note_change(known);
   put(known);
 }
 

@@ -2,7 +2,8 @@
 // speed for each kind of task, when the worker is free, and its branch. A task cannot start before its data arrive.
 // Equivalent workers differ only in when they are free, so only the earliest is compared, and branches that may not
 // take the task are skipped whole. For a task that needs several cores or memory, a StartIndex shows which workers
-// cannot win. A task with a table of times is compared on nearly every worker.
+// cannot win, and a SpeedIndex does so if few workers are equivalent. A task with a table of times is compared on
+// nearly every worker.
 #pragma once
 
 #include <algorithm>
@@ -20,6 +21,7 @@
 #include "core/units.hpp"
 #include "protocols/hierarchy/task_details.hpp"
 #include "protocols/hierarchy/team/detail/memory_bookings.hpp"
+#include "protocols/hierarchy/team/detail/speed_index.hpp"
 #include "protocols/hierarchy/team/detail/start_index.hpp"
 
 namespace conclave {
@@ -63,6 +65,8 @@ class Workforce {
     AgentRange avoided{};
     /// The search may also skip the branches that are marked with kClosed.
     bool skips_closed = false;
+    /// The `there` of soonest() ignores small inputs, so it is no lower bound for the branches that have them.
+    bool may_arrive_early = false;
   };
   /// The `room` of a branch that accepts no work at all.
   static constexpr std::uint32_t kClosed = UINT32_MAX;
@@ -118,7 +122,10 @@ class Workforce {
   template <class Arrival>
   Choice soonest(const Work& work, const std::vector<std::uint32_t>& near, Time there, Arrival&& arrival) const {
     if (!work.details || !work.details->constrained()) {
-      const Choice best = soonest_of_alike(work, near, there, arrival);
+      const bool has_many_kinds = alike_.kinds().size() > kComparedKindsMax;
+      const Choice best = has_many_kinds && there != kFarFuture && !work.may_arrive_early
+                              ? soonest_by_speed(work, near, there, arrival)
+                              : soonest_of_alike(work, near, there, arrival);
       const bool is_last_resort =
           work.avoided.contains(best.worker) || (work.details && best.worker == work.details->author);
       if (best.worker == kNobody || !is_last_resort) return best;
@@ -130,7 +137,12 @@ class Workforce {
       if (at != kFarFuture) compare_branch(best, branch, work, at);
     }
 
-    if (there != kFarFuture && !workers_.empty()) compare_below(best, bounds_for(work), 1, work, there, arrival);
+    if (there == kFarFuture || workers_.empty()) return best;
+    compare_below(best, bounds_for(work), 1, work, there, [&](std::size_t position) {
+      const Worker& worker = workers_[position];
+      if (const Time at = suits(worker, work) ? arrival(worker.kind.branch) : kFarFuture; at != kFarFuture)
+        keep_better(best, choice_of(worker, work, at));
+    });
     return best;
   }
   /// Replaces `best` if `other` ends earlier, or ends at the same time and has been idle longer.
@@ -143,6 +155,9 @@ class Workforce {
   }
 
  private:
+  /// Up to this number of kinds of workers, a comparison of all of them costs less than a SpeedIndex.
+  static constexpr std::size_t kComparedKindsMax = 64;
+
   struct Slot {
     Time free;
     AgentId worker;
@@ -206,13 +221,29 @@ class Workforce {
 
     if (there == kFarFuture) return best;
     for (const auto& [kind, heap] : alike_.kinds()) {
-      if (!able(kind, work) || (work.room != 0 && kind.branch == work.room)) continue;
-      if (work.skips_closed && kind.branch == kClosed) continue;
+      if (!able(kind, work) || may_skip(kind.branch, work)) continue;
       Search search{there, time_of(kind, work)};
       descend(alike_[heap], 0, search, best, arrival);
       if (search.first && search.can_match(*search.first, best))
         better(best, *search.first, search.arrival, search.takes);
     }
+    return best;
+  }
+
+  /// Has the same result as soonest_of_alike().
+  template <class Arrival>
+  Choice soonest_by_speed(const Work& work, const std::vector<std::uint32_t>& near, Time there,
+                          Arrival& arrival) const {
+    Time earliest = there;
+    for (const std::uint32_t branch : near) earliest = std::min(earliest, arrival(branch));
+
+    Choice best{.done = kFarFuture};
+    compare_below(best, bounds_by_speed(work), 1, work, earliest, [&](std::size_t leaf) {
+      const std::uint32_t position = speeds_.position_at(leaf);
+      const Worker& worker = workers_[position];
+      if (const Time at = arrival(worker.kind.branch); at != kFarFuture)
+        better(best, {worker.free, worker.id, position}, at, time_of(worker.kind, work));
+    });
     return best;
   }
 
@@ -234,26 +265,24 @@ class Workforce {
       descend(heap, child, search, best, arrival);
   }
 
-  /// Compares `best` with the workers below a node of the tree, unless their bounds show that they cannot win.
-  template <class Arrival>
-  void compare_below(Choice& best, const StartIndex::Tree& tree, std::size_t node, const Work& work, Time there,
-                     Arrival& arrival) const {
-    if (node >= workers_.size()) {
-      const Worker& worker = workers_[node - workers_.size()];
-      if (const Time at = suits(worker, work) ? arrival(worker.kind.branch) : kFarFuture; at != kFarFuture)
-        keep_better(best, choice_of(worker, work, at));
-      return;
-    }
+  /// Calls `compare(leaf)`, which may improve `best`, for the leaves below a node of the tree, unless their bounds show
+  /// that they cannot win.
+  template <class Compare>
+  void compare_below(const Choice& best, const StartIndex::Tree& tree, std::size_t node, const Work& work, Time there,
+                     const Compare& compare) const {
+    if (node >= workers_.size()) return compare(node - workers_.size());
 
     // The more promising child goes first, because its result may exclude the other.
     const std::array hopes{best_case(tree[2 * node], work, there), best_case(tree[2 * node + 1], work, there)};
     const std::size_t first = is_better(hopes[1], hopes[0]) ? 1 : 0;
     for (const std::size_t child : {first, 1 - first})
       if (hopes[child].worker != kNobody && is_better(hopes[child], best))
-        compare_below(best, tree, 2 * node + child, work, there, arrival);
+        compare_below(best, tree, 2 * node + child, work, there, compare);
   }
   void compare_branch(Choice& best, std::uint32_t branch, const Work& work, Time arrival) const;
   const StartIndex::Tree& bounds_for(const Work& work) const;
+  /// The tree of `speeds_` for work that is not constrained. It leaves out the branches that the search may skip.
+  const StartIndex::Tree& bounds_by_speed(const Work& work) const;
   /// No worker with these bounds is better than the result, if the work reaches it at `there` or later.
   static Choice best_case(const StartIndex::Bound& bound, const Work& work, Time there);
   static bool is_better(const Choice& one, const Choice& other) {
@@ -289,6 +318,9 @@ class Workforce {
   static bool able(const Kind& kind, const Work& work) {
     return !work.by_role || (work.kind < 32 && (kind.skills >> work.kind & 1));
   }
+  static bool may_skip(std::uint32_t mark, const Work& work) {
+    return (work.room != 0 && mark == work.room) || (work.skips_closed && mark == kClosed);
+  }
   static Duration time_of(const Kind& kind, const Work& work) {
     if (work.details && work.details->calls) return work.details->calls->expected;
     return work_time(work.flops, kind.speed_at(work.kind));
@@ -313,8 +345,9 @@ class Workforce {
   std::vector<Worker> workers_;
   /// Each worker with its index in `workers_`, sorted by worker.
   std::vector<std::pair<AgentId, std::uint32_t>> positions_;
-  /// A cache, which the searches bring up to date.
+  /// Two caches, which the searches bring up to date.
   mutable StartIndex starts_;
+  mutable SpeedIndex speeds_;
 };
 
 }  // namespace conclave

@@ -27,6 +27,9 @@ class StartIndex {
     std::uint64_t memory = 0;
     std::uint32_t kind = 0;
     bool by_role = false;
+    /// The marks of the branches whose workers the tree leaves out, as in Workforce::Work.
+    std::uint32_t room = 0;
+    bool skips_closed = false;
     auto operator<=>(const Needs&) const = default;
   };
   /// The default stands for a worker that cannot run such tasks.
