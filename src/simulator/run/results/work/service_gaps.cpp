@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 namespace conclave {
@@ -129,9 +130,9 @@ class LostUnitWaits {
 
   void end_when_overtaken(const WorkAccount& account) {
     account.each_listed(end_, [&](const WorkUnit& unit) {
-      if (unit.state != WorkState::completed) return;
+      if (unit.state != WorkState::completed || turn_of(unit) < waits_.front().turn) return;
       const auto later = std::ranges::upper_bound(waits_, turn_of(unit), {}, &Wait::turn);
-      if (later != waits_.begin()) later[-1].until = std::min(later[-1].until, unit.ended);
+      later[-1].until = std::min(later[-1].until, unit.ended);
     });
     for (std::size_t i = waits_.size() - 1; i > 0; i--)
       waits_[i - 1].until = std::min(waits_[i - 1].until, waits_[i].until);
@@ -148,14 +149,17 @@ class LostUnitWaits {
 
 nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, Time after) {
   // The units of a long run are sorted in slices of time, to save memory. Each slice costs a pass over all units. A
-  // sample chooses only their borders, so the result is exact.
+  // sample chooses only their borders, so the result is exact. Units in a row that end together, as those of a bundle
+  // do, share one span and count once.
   constexpr std::size_t kSampledEvery = 257, kSamplesPerSlice = 128, kSlicesMax = 4;
   std::vector<Time> samples;
   std::size_t units = 0;
+  Time previous_end = kNever;
   UnitExtremes extremes;
   account.each_listed(end, [&](const WorkUnit& unit) {
-    if (++units % kSampledEvery == 0) samples.push_back(std::min(unit.ended, end));
     extremes.add(unit);
+    if (std::exchange(previous_end, unit.ended) == unit.ended) return;
+    if (++units % kSampledEvery == 0) samples.push_back(std::min(unit.ended, end));
   });
 
   std::ranges::sort(samples);
