@@ -1,6 +1,7 @@
 #include "observers/outcomes/auction/welfare.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 #include <utility>
 
@@ -147,6 +148,7 @@ void MarketWelfare::declare(AgentId bidder, const BidderAbility& declared) {
   const Group& group = facts_.roster.group_of(bidder);
   const Value* options = facts_.estimate.options(group.name, group.protocol);
 
+  price_orders_.clear();
   std::uint32_t& position = positions_[bidder];
   if (position == 0) {
     bidders_.resize(bidders_.size() + 1);
@@ -229,6 +231,35 @@ Millionths MarketWelfare::worth(const AuctionTerms& terms, const ScoringRule& ru
   return checked_scores(terms, rule, measured).total(0) + own.cost;
 }
 
+Millionths MarketWelfare::PriceOrder::cost_least(double price, const AuctionTask& task) const {
+  // The margin covers the rounding errors, because TimeCost::of() multiplies in another order.
+  constexpr double kMargin = 1 - 1e-9;
+  const double time_cost = std::min(price * static_cast<double>(task.operations), static_cast<double>(kMillionthsMax));
+  return *base_least + std::llround(kMargin * time_cost);
+}
+
+const MarketWelfare::PriceOrder& MarketWelfare::price_order(AgentRange group) const {
+  constexpr double kSecondsPerHour = 3600;
+  const auto [entry, is_new] = price_orders_.try_emplace({group.first, group.count}, PriceOrder());
+  PriceOrder& order = entry->second;
+  if (!is_new) return order;
+
+  for (const AgentId id : group) {
+    const Bidder* bidder = find_bidder(id);
+    if (!bidder) continue;
+
+    const BidderAbility& declared = bidder->declared;
+    const TimeCost time = declared.time_cost.value_or(TimeCost());
+    const double operations_per_hour = kSecondsPerHour * std::max(1.0, static_cast<double>(time.performance));
+    order.bidders.emplace_back(static_cast<double>(time.price) / operations_per_hour, id);
+    if (declared.known.any() || declared.way_cost < 0 || time.price < 0) order.base_least.reset();
+    if (order.base_least) order.base_least = std::min(*order.base_least, declared.cost_least);
+  }
+
+  std::ranges::sort(order.bidders);
+  return order;
+}
+
 MarketWelfare::Gains MarketWelfare::gains(const Key& key, const Task& account, bool has_failed, std::uint32_t at,
                                           std::vector<Pairing>* pairings) const {
   if (const auto known = gains_.find({key, has_failed}); !pairings && known != gains_.end()) return known->second;
@@ -251,9 +282,14 @@ MarketWelfare::Gains MarketWelfare::gains(const Key& key, const Task& account, b
   };
 
   for (const auto& [bidder, bid] : account.bids) consider(bidder);
-  for (const AgentRange group : plan.bidders)
-    for (const AgentId bidder : group)
+  for (const AgentRange group : plan.bidders) {
+    const PriceOrder& order = price_order(group);
+    const bool has_bound = only_cheapest && order.base_least.has_value();
+    for (const auto& [price, bidder] : order.bidders) {
+      if (has_bound && task.reserve - order.cost_least(price, task) <= found.best) break;
       if (!account.bids.contains(bidder)) consider(bidder);
+    }
+  }
 
   constexpr std::size_t kCachedMost = 1000;  // the outcome lists about as many auctions, each with its optimum
   if (gains_.size() < kCachedMost) gains_[{key, has_failed}] = found;

@@ -91,7 +91,19 @@ class MarketWelfare {
     std::uint64_t gainers = 0;  ///< They are counted only for a failed task.
   };
 
+  /// The bidders of a group, for a search that ends once the others cannot be cheaper.
+  struct PriceOrder {
+    /// They are sorted by their price of an operation, which is 0 without a TimeCost.
+    std::vector<std::pair<double, AgentId>> bidders{};
+    /// No bidder has a lower cost, apart from its TimeCost. It is empty if costs are listed or negative.
+    std::optional<Millionths> base_least = kMillionthsMax;
+
+    /// Returns a lower bound on the cost of a task for the bidders with at least this price. Requires `base_least`.
+    Millionths cost_least(double price, const AuctionTask& task) const;
+  };
+
   void forget_results();
+  const PriceOrder& price_order(AgentRange group) const;
   /// Appends a pairing for each eligible bidder, unless `pairings` is null. `at` is the task's position in its lot.
   Gains gains(const Key& key, const Task& account, bool has_failed, std::uint32_t at,
               std::vector<Pairing>* pairings) const;
@@ -129,6 +141,8 @@ class MarketWelfare {
   mutable std::optional<std::pair<Time, Balance>> total_;  ///< It is cached until the next event.
   /// These are cached too, by task and by whether it has failed.
   mutable std::map<std::pair<Key, bool>, Gains> gains_;
+  /// These are cached until the next declaration, by the first agent and the size of the group.
+  mutable std::map<std::pair<AgentId, std::uint32_t>, PriceOrder> price_orders_;
 };
 
 }  // namespace conclave
