@@ -266,7 +266,7 @@ class Forecast {
               : arrival_of(depths_.at(branch), bytes);
       return workforce_.of(planned, work_of(task, false), there);
     }
-    std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
+    std::vector<std::uint32_t> near;  // where it may be sooner than anywhere
     Time there = kFarFuture;
     bool ignores_input = false;
     if (even_) {
@@ -283,7 +283,10 @@ class Forecast {
       if (root_ != kNobody) holders.erase(0);  // the root has made that result, and is no branch
       near.assign(holders.begin(), holders.end());
       there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));
+    } else {
+      for (const std::uint32_t branch : branches_) there = std::min(there, arrival(branch));
     }
+
     const auto soonest = [&](Workforce::Work work) {
       work.may_arrive_early = ignores_input;
       return workforce_.soonest(work, near, there, arrival);
