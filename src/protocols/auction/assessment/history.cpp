@@ -40,7 +40,10 @@ Assessment History::assess(AgentId bidder) const {
 }
 
 const Assessment& History::cached_assessment(const Track& track) const {
-  if (!track.assessment) track.assessment = assess(track);
+  if (!track.assessment || track.assessed_after != newcomer_contracts_) {
+    track.assessment = assess(track);
+    track.assessed_after = newcomer_contracts_;
+  }
   return *track.assessment;
 }
 
@@ -135,8 +138,7 @@ void History::learn(const ContractEnded& contract, std::uint64_t latest_auction)
   track.assessment.reset();
   if (track.contracts++ >= kNewUntil) return;
   record(contract, newcomers_);
-  stranger_.assessment.reset();
-  for (auto& [bidder, other] : tracks_) other.assessment.reset();
+  newcomer_contracts_++;
 }
 
 void History::record(const ContractEnded& contract, Track& track) const {

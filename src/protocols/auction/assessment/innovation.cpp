@@ -61,9 +61,12 @@ Millionths InnovationArchive::novelty(const Features& offered) const {
 Millionths InnovationArchive::sparseness(const Features& at, std::size_t except) const {
   std::array<double, kNearest> nearest;  // squared, ascending
   nearest.fill(std::numeric_limits<double>::max());
-  // The search goes both ways from `at`, until the first feature alone is too far.
+  // The search goes both ways from `at`, until the feature that decides the order is alone too far. That is the
+  // performance if all have promised the same quality.
+  const bool has_one_quality = distinct_.front().first[0] == at[0] && distinct_.back().first[0] == at[0];
+  const std::size_t leading = has_one_quality ? 1 : 0;
   const auto within_reach = [&](std::size_t i) {
-    const auto difference = static_cast<double>(at[0] - distinct_[i].first[0]);
+    const auto difference = static_cast<double>(at[leading] - distinct_[i].first[leading]);
     return difference * difference < nearest.back();
   };
   const auto consider = [&](std::size_t i) {

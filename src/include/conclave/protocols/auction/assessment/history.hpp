@@ -80,6 +80,7 @@ class History {
     TrialSchedule trials;
     Millionths unknown = kOne;                       ///< share of the newcomers' record that still replaces its own
     mutable std::optional<Assessment> assessment{};  ///< until its record or that of the newcomers changes
+    mutable std::uint64_t assessed_after = 0;  ///< The value of `newcomer_contracts_` when `assessment` was computed.
   };
   Assessment assess(const Track& own) const;
   const Assessment& cached_assessment(const Track& track) const;
@@ -90,9 +91,10 @@ class History {
 
   Learning learning_;
   std::map<AgentId, Track> tracks_;
-  Track stranger_;   ///< of every bidder without a contract
-  Track newcomers_;  ///< the first kNewUntil contracts of each bidder
-  std::deque<AgentId> recent_winners_;  ///< The bidders of the latest fulfilled contracts, if there are trials.
+  Track stranger_;                        ///< of every bidder without a contract
+  Track newcomers_;                       ///< the first kNewUntil contracts of each bidder
+  std::uint64_t newcomer_contracts_ = 0;  ///< The number of contracts in `newcomers_`.
+  std::deque<AgentId> recent_winners_;    ///< The bidders of the latest fulfilled contracts, if there are trials.
   mutable std::optional<Assessment> best_recent_;  ///< That of the most reliable of them, until the next contract.
   InnovationArchive archive_;
   std::uint64_t fulfilled_ = 0;  ///< contracts of all bidders
