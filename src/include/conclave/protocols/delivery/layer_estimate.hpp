@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/derivation.hpp"
+#include "core/estimates/flow_queues.hpp"
 #include "core/estimates/message_flows.hpp"
 #include "core/roster.hpp"
 
@@ -15,17 +16,9 @@ namespace conclave {
 /// They leave out the holds of layers, because a layer's own messages, such as acknowledgements, are not held.
 class LayerEstimate {
  public:
-  /// The longest times for which a message waits behind the flows of the run (core/estimates/message_flows.hpp).
-  struct Queues {
-    Duration usual{};   ///< The wait at a receiver, on shared links or in a broadcast, if a request is one message.
-    Duration bursts{};  ///< The wait behind the bursts of the requests.
-    Duration probes{};  ///< The wait at a receiver if each agent that ever sends to it repeats a message.
-    Duration shared{};  ///< The wait on shared links alone.
-  };
-
   explicit LayerEstimate(const Deployment& deployment);
 
-  const Queues& queues() const { return queues_; }
+  const FlowQueues& queues() const { return queues_; }
   const PathEstimate& path() const { return path_; }
   /// The size of a message with the largest payload of any workload.
   std::uint64_t message_bytes() const { return message_.bytes; }
@@ -46,7 +39,7 @@ class LayerEstimate {
  private:
   PathEstimate path_;
   MessageEstimate message_;
-  Queues queues_;
+  FlowQueues queues_;
 };
 
 /// The largest `buffer` of an ordering layer.
