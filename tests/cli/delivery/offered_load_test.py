@@ -4,7 +4,7 @@ import unittest
 
 import yaml
 
-from support import CliTest
+from support import CHECK_FAILED, CliTest
 
 SPARSE = """\
 platform: { regions: { names: [a, b], round_trips: [[2ms, 200ms], [200ms, 2ms]] } }
@@ -60,6 +60,13 @@ platform: { star: { latency: 50ms } }
 agents:
   - { group: peer, count: 5, stack: [%s, gossip_peer], gossip_peer: { messages: %d, publishers: 1, every: 10us, payload: 100B } }
 """
+SHARED_LINK = """\
+platform: { star: { bandwidth: 10Mbps } }
+agents:
+  - { group: sender, count: %(senders)d, stack: [%(stack)s], traffic: { to: sink, burst: %(sinks)d },
+      workload: { requests: 1, payload: 100kB } }
+  - { group: sink, count: %(sinks)d, stack: [%(stack)s] }
+"""
 
 
 class LoadTest(CliTest):
@@ -90,6 +97,20 @@ class Timers(LoadTest):
         few = self.recorded("at_least_once")
         self.simulate(BYSTANDERS % 500)
         self.assertEqual(few, self.recorded("at_least_once"))
+
+
+class Bounds(LoadTest):
+    def test_messages_that_share_a_link_are_awaited_although_none_arrives_for_minutes(self):
+        for stack in "traffic", "exactly_once, traffic":
+            for senders, sinks in (2000, 1), (1, 2000):
+                with self.subTest(stack=stack, senders=senders):
+                    result = self.simulate(SHARED_LINK % {"stack": stack, "senders": senders, "sinks": sinks})
+                    self.assertEqual(2000, result["work"]["messages"]["completed"])
+
+    def test_a_cut_of_that_link_still_fails(self):
+        cut = "faults: [{ link: partition, agents: sender, from: 10s }]\n"
+        scenario = self.write("s.yaml", SHARED_LINK % {"stack": "traffic", "senders": 1, "sinks": 2000} + cut)
+        self.assertEqual(0, self.run_json(scenario, "--no-trace", code=CHECK_FAILED)["work"]["messages"]["completed"])
 
 
 class Buffers(LoadTest):

@@ -10,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
+#include "core/estimates/flow_queues.hpp"
 #include "core/estimates/lossy_rate.hpp"
 #include "core/faults/fault_options.hpp"
 #include "core/groups/agent_options.hpp"
@@ -399,7 +400,12 @@ Duration LivenessBounds::of_family(std::string_view family) const {
   // Under a stable leader, only retransmissions repeat. Five of its timeouts leave room for one unexpected view change,
   // which takes up to three. The expected ones are added below.
   const Duration step = recovery_step(family, StableLeader::half_timeout);
-  const Duration recovery = std::max(repeated(step, kRecoveryStepsPerBound), declared_bound(family));
+
+  // Messages that share a link end at about the same time, so nothing completes while their queue drains. The second
+  // half leaves time for what follows them.
+  const FlowQueues queues = flow_queues(scenario_.roster, estimate_);
+  const Duration draining = repeated(std::max(queues.usual, queues.bursts), 2);
+  const Duration recovery = std::max({repeated(step, kRecoveryStepsPerBound), draining, declared_bound(family)});
 
   Duration overload{};
   for (const Group& group : scenario_.roster.groups())
