@@ -10,6 +10,7 @@ import stat
 from typing import Any, Callable, Container, ContextManager, Iterable, NamedTuple
 
 from .._native import native
+from ._path_changes import without_links
 
 # the pipes of agents lie above the simulator's descriptors, so that their numbers are the same in each run
 FIRST_PIPE_DESCRIPTOR = 512
@@ -44,7 +45,7 @@ def note_open(path: str) -> None:
     if path != os.devnull:
         descriptor = os.dup(_null())
         os.close(descriptor)
-        _opened[descriptor] = _Opened(native.running_agent(), os.path.realpath(path))
+        _opened[descriptor] = _Opened(native.running_agent(), without_links(path))
 
 
 def note_descriptor(descriptor: int) -> None:

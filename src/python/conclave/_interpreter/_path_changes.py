@@ -53,5 +53,18 @@ def absolute(path: Any, folder: int | None = None) -> str:
         return ""
 
 
+def without_links(path: str) -> str:
+    """Resolves a normalised absolute path. The replaced functions of `os` make realpath() slow, and most paths have no link."""
+    above = path
+    while above:
+        try:
+            posix.readlink(above)
+        except (OSError, ValueError):
+            above = above.rpartition(os.sep)[0]
+        else:
+            return os.path.realpath(path)
+    return path
+
+
 def holds_no_data(path: str) -> bool:
     return (path.startswith(("/dev/", "/proc/")) and not path.startswith("/dev/shm/")) or "/__pycache__/" in path + os.sep

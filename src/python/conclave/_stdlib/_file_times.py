@@ -19,6 +19,7 @@ from stat import S_ISLNK
 from typing import Any, Callable
 
 from .._interpreter import _cleanup, _descriptors, _open_files, _reads
+from .._interpreter._path_changes import without_links
 from ._audit_listeners import listen
 
 # A time this close to `st_ctime` is the kernel's. Simulated times are decades earlier.
@@ -122,7 +123,7 @@ class FileTimes:
         try:
             if isinstance(file, str):
                 with _reads.paused():
-                    resolved = os.path.realpath(os.path.dirname(file) if is_link else file)
+                    resolved = without_links(os.path.dirname(file) if is_link else file)
                 if not (resolved + os.sep).startswith(self._prefix):
                     return False
             with contextlib.suppress(FileNotFoundError):  # a DirEntry outlives its file
