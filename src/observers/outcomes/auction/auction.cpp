@@ -586,7 +586,8 @@ class AuctionOutcome final : public StreamedOutcome,
     const auto criteria = std::span(terms.criteria).first(std::min(terms.criteria.size(), values.size()));
     for (std::size_t i = 0; i < criteria.size(); i++) {
       const auto same_name = [&](const Criterion& other) {
-        return conclave::name(other) == conclave::name(criteria[i]);
+        const bool has_custom = other.of == Measure::custom || criteria[i].of == Measure::custom;
+        return has_custom ? conclave::name(other) == conclave::name(criteria[i]) : other.of == criteria[i].of;
       };
       if (std::ranges::any_of(criteria.first(i), same_name)) continue;
       std::size_t last = criteria.size() - 1;

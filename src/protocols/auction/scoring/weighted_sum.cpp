@@ -18,7 +18,11 @@ class WeightedSum final : public ScoringRule {
     for (Eigen::Index j = 0; j < measured.cols(); j++) {
       const Criterion& criterion = criteria[static_cast<std::size_t>(j)];
       weights(j) = criterion.weight;
-      for (Eigen::Index i = 0; i < measured.rows(); i++) shares(i, j) = normalised_measure(criterion, measured(i, j));
+      // Most bids differ only in their costs, and a logarithm is expensive.
+      for (Eigen::Index i = 0; i < measured.rows(); i++) {
+        const bool is_repeated = i > 0 && measured(i, j) == measured(i - 1, j);
+        shares(i, j) = is_repeated ? shares(i - 1, j) : normalised_measure(criterion, measured(i, j));
+      }
     }
     Scores scores;
     scores.parts = (shares * weights.asDiagonal()) / kOne;
