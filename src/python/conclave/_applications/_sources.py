@@ -22,6 +22,7 @@ from ._test_runners import RUNNERS, default_test_files
 
 _WORD = re.compile(r"[^\W\d]\w*")
 _contents: dict[str, bytes] = {}  # by absolute path, as the latest scenario has read them
+_installed_codes: dict[str, types.CodeType] = {}  # by absolute path
 
 
 class Loader(SourceFileLoader):
@@ -49,13 +50,14 @@ def original_module(path: str) -> str | None:
     """The real file behind a module's path, or None if the running process has written the module itself."""
     real = os.path.normpath(_open_files.with_real_paths(path))
     is_changed = _open_files.application and os.path.normpath(path) in _open_files.application.mirror.changed
-    exists = real in _contents or os.path.isfile(real)
+    exists = real in _contents or real in _installed_codes or os.path.isfile(real)
     return real if exists and not is_changed and not real.startswith(_open_files.private_folder) else None
 
 
-@functools.cache
 def _installed_code(name: str, path: str) -> types.CodeType:
-    return SourceFileLoader(name, path).get_code(name) or code_of(path)
+    if path not in _installed_codes:
+        _installed_codes[path] = SourceFileLoader(name, path).get_code(name) or code_of(path)
+    return _installed_codes[path]
 
 
 def code_of(path: str) -> types.CodeType:
