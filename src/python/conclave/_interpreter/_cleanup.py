@@ -104,7 +104,8 @@ class Cleanup:
         global current
         if self.crashed and self._folder:
             dead_processes.add(self._diversion.ended_descriptors())
-            dead_processes.collect_if_due()
+            if _down_at_end is None:  # One collection at the end of the execution serves all later deaths.
+                dead_processes.collect_if_due()
         elif self.crashed and has_finalisers:
             gc.collect()
 
