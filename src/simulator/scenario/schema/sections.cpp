@@ -432,7 +432,7 @@ const ParamTable& ScenarioSection::params() {
           .add("promised_checks", &ScenarioSection::promised_checks, kPromisedChecksMeaning)
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` requires its `values`, and accepts its "
-               "`warnings` and the untested checks that are listed as `pass`")
+               "`warnings` and the checks that it lists as `untested`")
           .add(kExploreKey, &ScenarioSection::explore, kExploreMeaning);
   static const WithDerivedKeys keys(table, {"platform", "stop_at"});
   return keys;
