@@ -92,20 +92,6 @@ struct Pipe {
 
 }  // namespace
 
-ProgramFolder::ProgramFolder() {
-  std::error_code failed;
-  std::string name = (std::filesystem::temp_directory_path(failed) / "conclave-node-XXXXXX").native();
-  if (failed) throw MachineFault(fmt::format("cannot use the temporary folder (TMPDIR): {}", failed.message()));
-  if (!mkdtemp(name.data()))
-    throw MachineFault(fmt::format("cannot make a folder for a program: {}: {}", name, std::strerror(errno)));
-  path_ = name;
-}
-
-ProgramFolder::~ProgramFolder() {
-  std::error_code ignored;
-  std::filesystem::remove_all(path_, ignored);
-}
-
 Program::~Program() {
   for (const int end : {input_, output_.fd, log_.fd})
     if (end >= 0) close(end);

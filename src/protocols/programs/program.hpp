@@ -16,22 +16,9 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "protocols/programs/program_folder.hpp"
 
 namespace conclave {
-
-/// A temporary folder that is removed with its contents when this object is destroyed.
-class ProgramFolder {
- public:
-  /// Throws UserError.
-  ProgramFolder();
-  ~ProgramFolder();
-  ProgramFolder(const ProgramFolder&) = delete;
-  ProgramFolder& operator=(const ProgramFolder&) = delete;
-  const std::filesystem::path& path() const { return path_; }
-
- private:
-  std::filesystem::path path_;
-};
 
 struct ProgramCommand {
   std::vector<std::string> words;         ///< the file and its arguments; started without a shell

@@ -9,7 +9,7 @@ import time
 import unittest
 
 from sizes import in_both_sizes, sample
-from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE, CliTest, end, wait_until
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE, CliTest, clean_environment, end, wait_until
 
 QUIRKS = PROJECT / "tests/programs/quirks.py"
 WORKLOADS = pathlib.Path(PROGRAM).parent / "tests/programs/conclave_workloads"
@@ -159,6 +159,24 @@ while select.select([0], [], []):
         time.sleep(0.05)
         self.write("go", "")
         self.assertEqual(run.wait(), OK, run.stdout.read())
+
+    def test_the_next_run_removes_the_folders_of_a_killed_one_but_not_of_a_running_one(self):
+        text = self.scenario("unique-ids", "waits-for-file", "--node-count", 1)
+        self.write("busy.yaml", text.replace('"waits-for-file"', f'"waits-for-file", "{self.folder}"'))
+        self.write("echo.yaml", self.scenario("echo", "none", "--node-count", 1))
+        (temporary := self.folder / "tmp").mkdir()
+        environment = {"TMPDIR": str(temporary)}
+
+        run = subprocess.Popen([PROGRAM, "run", "busy.yaml"], cwd=self.folder, env=clean_environment(environment))
+        self.addCleanup(end, run)
+        wait_until((self.folder / "busy").exists, "the node to be busy")
+        self.run_json("echo.yaml", environment=environment)
+        self.assertEqual(1, len(list(temporary.iterdir())))
+
+        run.kill()
+        run.wait()
+        self.run_json("echo.yaml", environment=environment)
+        self.assertEqual([], list(temporary.iterdir()))
 
     def test_a_kill_keeps_the_disk_and_loses_the_memory(self):
         kill = ("--node-count", 1, "--concurrency", 8, "--time-limit", 15, "--rate", 5, "--nemesis", "kill",
