@@ -21,7 +21,7 @@ from .._interpreter._imports import after_import
 from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
-from . import _absolute_paths, _compiled_code, _environment, _file_access, _generated_code, _logged_errors, _syncs, _test_runners
+from . import _absolute_paths, _compiled_code, _environment, _file_access, _logged_errors, _syncs, _test_runners
 from ._agent_folder import AgentFolder
 from ._compiled_code import Guard, guard
 from ._compiled_reads import note_reads_through
@@ -41,7 +41,6 @@ _shared_variables.can_be_copied = can_be_copied
 _absolute_paths.install()
 _syncs.install()
 _logged_errors.install()
-after_import("dataclasses", _generated_code.patch_dataclasses)
 after_import("unittest", _test_runners.patch_unittest)
 
 
