@@ -163,19 +163,20 @@ while select.select([0], [], []):
     def test_the_next_run_removes_the_folders_of_a_killed_one_but_not_of_a_running_one(self):
         text = self.scenario("unique-ids", "waits-for-file", "--node-count", 1)
         self.write("busy.yaml", text.replace('"waits-for-file"', f'"waits-for-file", "{self.folder}"'))
-        self.write("echo.yaml", self.scenario("echo", "none", "--node-count", 1))
+        self.write("other.yaml", self.scenario("broadcast", "none", "--node-count", 1))
         (temporary := self.folder / "tmp").mkdir()
         environment = {"TMPDIR": str(temporary)}
 
-        run = subprocess.Popen([PROGRAM, "run", "busy.yaml"], cwd=self.folder, env=clean_environment(environment))
+        run = subprocess.Popen([PROGRAM, "run", "busy.yaml"], cwd=self.folder, env=clean_environment(environment),
+                               stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(end, run)
         wait_until((self.folder / "busy").exists, "the node to be busy")
-        self.run_json("echo.yaml", environment=environment)
+        self.run_json("other.yaml", environment=environment)
         self.assertEqual(1, len(list(temporary.iterdir())))
 
         run.kill()
         run.wait()
-        self.run_json("echo.yaml", environment=environment)
+        self.run_json("other.yaml", environment=environment)
         self.assertEqual([], list(temporary.iterdir()))
 
     def test_a_kill_keeps_the_disk_and_loses_the_memory(self):
