@@ -398,10 +398,9 @@ constexpr const char* kShortestWindowHelp =
     "`bid_window` or `round` is given, by default 1.25 times the time of the call and all bids, plus the bidders' "
     "`thinking`";
 constexpr const char* kDataWithinHelp =
-    "timeout for the transfer of a task's input, and for that of its result. By default 2s plus twice the time for "
-    "the data of all contracts that the workload can have open, plus the time to compute a result again, up to 1min, "
-    "and at least twice the "
-    "time for a whole lot. Each further call for a task multiplies it by 4, up to 1min. In `auctioned`, an estimate "
+    "timeout for the transfer of a task's input, and for that of its result. By default twice the time for the data of "
+    "all contracts that the workload can have open, or of a whole lot. Up to 1min, 2s and the time to compute a result "
+    "again are added. Each further call for a task multiplies it by 4, up to 1min. In `auctioned`, an estimate "
     "for the data of each task is added";
 constexpr const char* kRiskAversionHelp =
     "score that is subtracted for a certain total loss. For scores in money, by default 0.000001, which only "

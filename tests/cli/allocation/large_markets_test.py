@@ -95,6 +95,12 @@ class Waits(AllocationTest):
         self.assertGreater(latency(3), 4)
         self.assertAlmostEqual(latency(3), latency(100), delta=0.5)
 
+    def test_transfers_that_share_a_link_for_minutes_are_awaited(self):
+        options = {"tasks": [{"operations": "100Mf", "input": "10MB", "result": "10MB"}]}
+        document = short_market(100, options, {"requests": 30, "burst": 30, "every": "1s"},
+                                platform={"star": {"bandwidth": "10Mbps"}})
+        self.assertEqual(30, self.run_document(document)["outcome"]["auction"]["done"])
+
     def test_a_long_timeout_does_not_space_out_the_calls_after_a_partition(self):
         options = {"tasks": [{"operations": "100Mf"}], "answer_within": "2s", "call_again": "500ms", "bid_window": "100ms"}
         cut = {"link": "partition", "between": ["auctioneer", "bidder"], "from": "900ms", "until": "1300ms"}

@@ -192,7 +192,10 @@ Duration overlapping_transfers_time(const AuctioneerOptions& options, const Depl
     return std::max(path.broadcast({.bytes = bytes}, contracts), path.reversed().fan_in({.bytes = bytes}, contracts));
   };
   const OfferedLoad* load = offered_load(deployment.estimate, deployment.group.agents);
-  if (!load || sells_work(deployment.estimate, deployment.group)) return time_for(limits.capacity());
+
+  // If the load is unknown, the capacity would let idle bidders lengthen the time without a limit.
+  if (!load || sells_work(deployment.estimate, deployment.group))
+    return std::min(time_for(limits.capacity()), kPlainDataWithin / 2);
 
   Duration lifetime{};
   for (const TaskOptions& task : options.tasks)
@@ -200,13 +203,12 @@ Duration overlapping_transfers_time(const AuctioneerOptions& options, const Depl
 
   // Longer transfers let more tasks arrive, so the number grows until it is consistent with its own time.
   std::uint64_t contracts = 1;
-  while (time_for(contracts) < kPlainDataWithin) {
+  while (true) {
     const std::uint64_t requests = load->most_for_one_agent(lifetime + 2 * time_for(contracts));
     const std::uint64_t open = std::min(std::min(requests, limits.capacity()) * options.lot, limits.capacity());
-    if (open <= contracts) break;
+    if (open <= contracts) return time_for(contracts);
     contracts = open;
   }
-  return time_for(contracts);
 }
 
 /// The longest time for which a message waits while its receiver handles the inputs or results of tasks.
@@ -240,8 +242,8 @@ void derive_transfers(AuctioneerOptions& options, const Deployment& deployment, 
     const TaskLimits limits(options, deployment);
     const Duration shared = overlapping_transfers_time(options, deployment, path, limits, bytes);
     const Duration recomputation = std::min(longest_work_with_result(options, limits), kPlainDataWithin);
-    const Duration wanted = 2 * std::min(shared, kPlainDataWithin) + kTimeForRepetitions + recomputation;
-    options.data_within = std::min(rounded_up(wanted), kPlainDataWithin);
+    const Duration transfers = repeated(shared, 2), wanted = transfers + kTimeForRepetitions + recomputation;
+    options.data_within = std::min(rounded_up(wanted), std::max(kPlainDataWithin, rounded_up(transfers)));
   }
 
   if (bytes == 0) return;
