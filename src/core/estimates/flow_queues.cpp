@@ -128,11 +128,13 @@ void add_flow_queues(const std::vector<FlowWork>& flows, FlowQueues& queues) {
 }
 
 FlowQueues compute_flow_queues(const Deployment& deployment) {
-  std::map<std::pair<AgentId, std::uint32_t>, std::vector<FlowWork>> by_receivers;
-  for (const MessageFlow& flow : message_flows(deployment))
-    by_receivers[{flow.receivers.first, flow.receivers.count}].emplace_back(flow, deployment.estimate.unheld());
-
   FlowQueues queues;
+  std::map<std::pair<AgentId, std::uint32_t>, std::vector<FlowWork>> by_receivers;
+  for (const MessageFlow& flow : message_flows(deployment)) {
+    by_receivers[{flow.receivers.first, flow.receivers.count}].emplace_back(flow, deployment.estimate.unheld());
+    queues.payload_bytes = std::max(queues.payload_bytes, flow.payload_bytes);
+  }
+
   for (const auto& [receivers, flows] : by_receivers) add_flow_queues(flows, queues);
   return queues;
 }

@@ -87,7 +87,11 @@ class Bracha final : public Protocol {
   static std::vector<MessageFlow> flows(const Options& /*options*/, const Deployment& deployment) {
     const AgentRange members = deployment.group.agents;
     const MessageFlow initials = workload_flow(deployment, members, Addressing::all);
-    return {initials, {members, members, Addressing::all, initials.payload_bytes}};
+
+    // Each member sends both for every broadcast that begins during the three steps of another.
+    const Duration step = deployment.estimate.between(members, members).all_to_all({.bytes = initials.payload_bytes});
+    const std::uint64_t votes = 2 * initials.most_within(repeated(step, 3));
+    return {initials, {members, members, Addressing::all, initials.payload_bytes, {}, votes}};
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {

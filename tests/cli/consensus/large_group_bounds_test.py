@@ -30,6 +30,14 @@ class Bounds(ConsensusTest):
         self.assertEqual(calm, self.bound_s(group("pbft", 40, crash("20..25"), LIGHT_LOSS)))
         self.assertLess(calm, self.bound_s(group("pbft", 40, crash("0..3"), LIGHT_LOSS)))
 
+    def test_idle_clients_do_not_lengthen_it(self):
+        def with_clients(count):
+            content = group("pbft", 4, platform={"star": {"bandwidth": "10Mbps"}})
+            content["agents"][1].update(count=count, workload={"rate": "1/s", "duration": "10s", "payload": "100kB"})
+            return content
+
+        self.assertEqual(self.bound_s(with_clients(40)), self.bound_s(with_clients(1000)))
+
     def test_a_stable_leader_gets_room_for_one_view_change(self):
         content = group("pbft", 7, {"link": "loss", "probability": "5%"})
         content["agents"][0]["pbft"] = {"view_timeout": "12s"}

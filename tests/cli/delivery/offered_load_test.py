@@ -60,6 +60,12 @@ platform: { star: { latency: 50ms } }
 agents:
   - { group: peer, count: 5, stack: [%s, gossip_peer], gossip_peer: { messages: %d, publishers: 1, every: 10us, payload: 100B } }
 """
+FLOOD = """\
+platform: { star: { bandwidth: 10Mbps } }
+agents:
+  - { group: peer, count: 30, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } },
+      gossip_peer: { messages: 1, payload: 1MB } }
+"""
 SHARED_LINK = """\
 platform: { star: { bandwidth: 10Mbps } }
 agents:
@@ -107,7 +113,14 @@ class Bounds(LoadTest):
                     result = self.simulate(SHARED_LINK % {"stack": stack, "senders": senders, "sinks": sinks})
                     self.assertEqual(2000, result["work"]["messages"]["completed"])
 
-    def test_a_cut_of_that_link_still_fails(self):
+    def test_simultaneous_broadcasts_are_awaited(self):
+        result = self.simulate("agents: [{ group: peer, count: 40, stack: [bracha], workload: { requests: 1, payload: 1MB } }]")
+        self.assertEqual(40, result["work"]["broadcasts"]["completed"])
+
+    def test_a_large_publication_is_awaited(self):
+        self.assertEqual([1], [work["completed"] for work in self.simulate(FLOOD)["work"].values()])
+
+    def test_a_cut_of_a_shared_link_still_fails(self):
         cut = "faults: [{ link: partition, agents: sender, from: 10s }]\n"
         scenario = self.write("s.yaml", SHARED_LINK % {"stack": "traffic", "senders": 1, "sinks": 2000} + cut)
         self.assertEqual(0, self.run_json(scenario, "--no-trace", code=CHECK_FAILED)["work"]["messages"]["completed"])

@@ -168,9 +168,13 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
     const std::uint64_t bytes = load->mean_payload_bytes() + kSignedHeaderBytes;
     const PathEstimate requests = estimate.direct().between(clients->agents, replicas.agents);
     const Duration each = std::max(proposals.sending(bytes), requests.all_at_once().receiving(bytes));
-    receiving = std::min(receiving + repeated(each, estimate.of(clients->agents).requests), kLongestDuration);
-    offers = {std::min(offers.from, estimate.offers(clients->agents.first).start),
-              std::max(offers.until, load->last_offer())};
+
+    // The estimate counts a request for each client, even if the rate leaves most of them idle.
+    const Time start = estimate.offers(clients->agents.first).start;
+    const std::uint64_t offered = std::min(estimate.of(clients->agents).requests,
+                                           load->most_within(std::max(load->last_offer() - start, Duration())));
+    receiving = std::min(receiving + repeated(each, offered), kLongestDuration);
+    offers = {std::min(offers.from, start), std::max(offers.until, load->last_offer())};
   }
   if (offers.until < offers.from) return {};
 
@@ -448,7 +452,9 @@ Duration LivenessBounds::network_round() const {
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   const std::uint32_t copies = std::min(all.count, kCopiesMost);
-  Duration sending = path.broadcast({.bytes = path.senders.payload_bytes}, copies);
+  const std::uint64_t largest =
+      std::max(path.senders.payload_bytes, flow_queues(scenario_.roster, estimate_).payload_bytes);
+  Duration sending = path.broadcast({.bytes = largest}, copies);
 
   // All agents of a group can send their payloads at once. The timers of replicas already allow for their clients.
   for (const Group& group : scenario_.roster.groups()) {

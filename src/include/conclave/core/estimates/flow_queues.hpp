@@ -12,6 +12,7 @@ struct FlowQueues {
   Duration bursts{};  ///< The wait behind the bursts of the requests.
   Duration probes{};  ///< The wait at a receiver if each agent that ever sends to it repeats a message.
   Duration shared{};  ///< The wait on shared links alone.
+  std::uint64_t payload_bytes = 0;  ///< The largest payload of any flow, which need not come from a workload.
 };
 
 /// Requires that the roster has a group.
