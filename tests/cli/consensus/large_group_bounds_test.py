@@ -31,12 +31,13 @@ class Bounds(ConsensusTest):
         self.assertLess(calm, self.bound_s(group("pbft", 40, crash("0..3"), LIGHT_LOSS)))
 
     def test_idle_clients_do_not_lengthen_it(self):
-        def with_clients(count):
+        def bound_s(clients):
             content = group("pbft", 4, platform={"star": {"bandwidth": "10Mbps"}})
-            content["agents"][1].update(count=count, workload={"rate": "1/s", "duration": "10s", "payload": "100kB"})
-            return content
+            content["agents"][1].update(count=clients, workload={"rate": "1/s", "duration": "10s", "payload": "100kB"})
+            self.simulate(content)
+            return self.recorded("within")
 
-        self.assertEqual(self.bound_s(with_clients(40)), self.bound_s(with_clients(1000)))
+        self.assertEqual(bound_s(40), bound_s(1000))
 
     def test_a_stable_leader_gets_room_for_one_view_change(self):
         content = group("pbft", 7, {"link": "loss", "probability": "5%"})
