@@ -63,7 +63,7 @@ agents:
 FLOOD = """\
 platform: { star: { bandwidth: 10Mbps } }
 agents:
-  - { group: peer, count: 30, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } },
+  - { group: peer, count: 1000, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } },
       gossip_peer: { messages: 1, payload: 1MB } }
 """
 SHARED_LINK = """\

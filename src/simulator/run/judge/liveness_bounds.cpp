@@ -182,6 +182,18 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
   return std::clamp(proposing - (offers.until - offers.from), Duration::zero(), receiving);
 }
 
+/// The longest time in which the links can be busy although no work completes. Messages that share a link end at about
+/// the same time, and a relayed broadcast ends only at its last member.
+Duration longest_transit(const Roster& roster, const NetworkEstimate& estimate) {
+  const FlowQueues queues = flow_queues(roster, estimate);
+
+  Duration relaying{};
+  for (const Group& group : roster.groups())
+    if (layer_with(estimate, group, StackRole::dissemination))
+      relaying = std::max(relaying, estimate.between(group.agents, group.agents).broadcast({queues.payload_bytes}));
+  return std::max(queues.usual, queues.bursts) + relaying;
+}
+
 /// The highest share of TCP's segments that the platform or a fault without an end loses at random.
 double lasting_segment_loss(const Scenario& scenario, const PathEstimate& path) {
   double loss = path.segment_loss.lasting;
@@ -404,12 +416,9 @@ Duration LivenessBounds::of_family(std::string_view family) const {
   // Under a stable leader, only retransmissions repeat. Five of its timeouts leave room for one unexpected view change,
   // which takes up to three. The expected ones are added below.
   const Duration step = recovery_step(family, StableLeader::half_timeout);
-
-  // Messages that share a link end at about the same time, so nothing completes while their queue drains. The second
-  // half leaves time for what follows them.
-  const FlowQueues queues = flow_queues(scenario_.roster, estimate_);
-  const Duration draining = repeated(std::max(queues.usual, queues.bursts), 2);
-  const Duration recovery = std::max({repeated(step, kRecoveryStepsPerBound), draining, declared_bound(family)});
+  // The second half leaves time for what follows the messages.
+  const Duration transit = repeated(longest_transit(scenario_.roster, estimate_), 2);
+  const Duration recovery = std::max({repeated(step, kRecoveryStepsPerBound), transit, declared_bound(family)});
 
   Duration overload{};
   for (const Group& group : scenario_.roster.groups())
@@ -452,9 +461,7 @@ Duration LivenessBounds::network_round() const {
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   const std::uint32_t copies = std::min(all.count, kCopiesMost);
-  const std::uint64_t largest =
-      std::max(path.senders.payload_bytes, flow_queues(scenario_.roster, estimate_).payload_bytes);
-  Duration sending = path.broadcast({.bytes = largest}, copies);
+  Duration sending = path.broadcast({.bytes = path.senders.payload_bytes}, copies);
 
   // All agents of a group can send their payloads at once. The timers of replicas already allow for their clients.
   for (const Group& group : scenario_.roster.groups()) {
