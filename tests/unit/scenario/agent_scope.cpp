@@ -38,10 +38,11 @@ TEST_CASE("agent scope: an agent is Byzantine from the start of its behaviour on
   CHECK(standing_of_second_replica(kFault, 5) == Standing::byzantine);
 }
 
-TEST_CASE("agent scope: the excuse of a silent agent ends with its behaviour") {
+TEST_CASE("agent scope: a silent agent only withholds messages, but stays an attacker") {
   constexpr std::string_view kFault = "{ behaviour: silent, agents: 'replica[1]', from: 2s, until: 4s }";
+  CHECK(standing_of_second_replica(kFault, 1) == Standing::cooperative);
   CHECK(standing_of_second_replica(kFault, 3) == Standing::withholding);
-  CHECK(standing_of_second_replica(kFault, 5) == Standing::cooperative);
+  CHECK(standing_of_second_replica(kFault, 5) == Standing::withholding);
 }
 
 TEST_CASE("agent scope: neither a crash nor the silence of all agents is an excuse") {
