@@ -35,6 +35,7 @@ class KeyedUnits {
     if (!page || (*page)[place_of(key)] == 0) return;
 
     const std::size_t position = std::exchange((*page)[place_of(key)], 0) - 1;
+    // NOLINTNEXTLINE(readability-container-size-empty): an array is never empty, so this compares its places with 0.
     if (*page == OpenPage()) open_.erase(page_of(key));
 
     Row& row = blocks_[position / kBlockRows][position % kBlockRows];
