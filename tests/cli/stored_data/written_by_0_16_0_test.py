@@ -6,12 +6,14 @@
 The database has the second shard, and `exported.csv` is the export of the whole sweep.
 """
 
+import contextlib
 import json
 import pathlib
 import shutil
+import sqlite3
 import unittest
 
-from support import OK, USAGE
+from support import OK
 from sweep_support import Sweeps
 
 DATABASE = "results/rates.sqlite"
@@ -39,20 +41,18 @@ class RunFolder(Stored):
 
 
 class PythonSweep(Stored):
+    """The Python package is part of the scenario, so a later program opens this sweep by its database."""
+
     def test_the_journal_is_merged_whole(self) -> None:
-        self.assertFalse(self.status("rates.yaml")["complete"])
+        self.assertFalse(self.status(DATABASE)["complete"])
         self.expect(OK, self.conclave("sweep", "merge", DATABASE, "rates.shard-1-of-2.journal"))
 
-        self.assertEqual((self.folder / "exported.csv").read_text(), self.export("rates.yaml"))
+        self.assertEqual((self.folder / "exported.csv").read_text(), self.export(DATABASE))
         self.assertIn("all designs keep up", self.expect(OK, self.conclave("sweep", "status", DATABASE)).stdout)
 
-    def test_a_file_that_the_code_has_read_is_an_input(self) -> None:
-        self.write("seconds.txt", "0.6\n")
-        self.assertIn("another version of seconds.txt", self.expect(USAGE, self.conclave("sweep", "export", "rates.yaml")).stderr)
-
-    def test_a_file_that_the_code_has_missed_is_an_input(self) -> None:
-        self.write("skip.txt", "")
-        self.assertIn("another version of skip.txt", self.expect(USAGE, self.conclave("sweep", "export", "rates.yaml")).stderr)
+        with contextlib.closing(sqlite3.connect(self.folder / DATABASE)) as database:
+            inputs = [row[1] for row in database.execute("SELECT * FROM run_inputs")]
+        self.assertEqual((4, 4), (inputs.count("seconds.txt"), inputs.count("skip.txt")))
 
 
 if __name__ == "__main__":
