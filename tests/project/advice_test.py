@@ -116,7 +116,7 @@ ADVICE = [
      "agents.a.workload.payload=1MB; faults=[{behaviour: crash, agents: a, at: 3500ms, @}]", "metrics.messages_delivered", 3),
     ("faults", "churn", "delivery", BARE_PAIR + "agents.a.workload={requests: 5000, every: 1s}; stop_at=5001s; "
      "faults=[{behaviour: @, agents: b, up: 3s, down: 1s, state: lost}]", SHARE, near(3 / 4, 0.03)),
-    ("faults", "nth_on_link: 1", "consensus", "faults=[{link: slow, by: 200ms, kinds: [request], when: {@}}]",
+    ("reference/fault-rules", "nth_on_link: 1", "consensus", "faults=[{link: slow, by: 200ms, kinds: [request], when: {@}}]",
      MEAN, near((50 + 200 / 20) * MS)),
     ("workloads", "phase: random", "delivery", BARE_PAIR + "agents.a.count=10; agents.b.handling=1ms; "
      "agents.a.workload={requests: 5, every: 1s, @}", MEAN, near(21 * MS)),
