@@ -38,7 +38,8 @@ struct Freed {
   static constexpr std::size_t kStep = 16, kLargest = 520, kKeptMost = 4096;
   /// The usable size of a glibc block is a multiple of kStep plus this many bytes.
   static constexpr std::size_t kSpare = 8;
-  /// A block is prefetched this many allocations before its own. So many null addresses precede each list.
+  /// A block is prefetched this many allocations before its own. So many copies of the list's own address precede each
+  /// list. Null addresses would be slower, because a prefetch of an unmapped page walks the page tables every time.
   static constexpr std::ptrdiff_t kLookahead = 3;
   /// All three are null until the first block is cached.
   struct Pieces {
@@ -77,7 +78,7 @@ void return_to_malloc(void* piece) {
 
   auto* const room = static_cast<void**>(std::malloc((Freed::kLookahead + Freed::kKeptMost) * sizeof(void*)));
   if (!room) return return_to_malloc(piece);
-  void** const begin = std::fill_n(room, Freed::kLookahead, nullptr);
+  void** const begin = std::fill_n(room, Freed::kLookahead, static_cast<void*>(room));
   *begin = piece;
   pieces = {begin, begin + 1, begin + Freed::kKeptMost};
 
