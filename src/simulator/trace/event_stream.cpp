@@ -157,7 +157,7 @@ void EventStream::collect() {
 void EventStream::settle(Time time) {
   thread_ ? thread_->tell(waiting_, time) : teller_.tell(waiting_, time);
   // Each call looks at the postponed events again, so it must bring at least as many new ones.
-  batch_ = std::max(thread_ ? kWaitingMax : kWaitingInCache, teller_.postponed());
+  batch_ = std::max(kWaitingMax, teller_.postponed());
   if (time != kNever) return;
 
   report_omitted_votes();

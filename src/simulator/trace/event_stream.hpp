@@ -49,7 +49,7 @@ class EventStream {
   void set_counts_votes(bool counts) { samples_deliveries_ = counts; }
 
   /// From now on observers are told on that thread, which must outlive the last call of settle().
-  void tell_on(TellerThread& thread) { thread_ = &thread, batch_ = kWaitingMax; }
+  void tell_on(TellerThread& thread) { thread_ = &thread; }
   Teller& teller() { return teller_; }
 
   // One function per kind of event. An agent's events are numbered in the order in which they come. Their times may lie
@@ -164,10 +164,9 @@ class EventStream {
   static Hash128 decisions_fingerprint(const std::vector<const EventLog*>& logs);
 
  private:
-  /// New events before settle() is asked for, if they go to another thread: enough to amortise the handover.
+  /// New events before settle() is asked for. They amortise the handover to another thread. On one thread, the code of
+  /// the agents and that of the observers displace each other from the instruction cache once in each batch.
   static constexpr std::size_t kWaitingMax = 4096;
-  /// The same on one thread: enough to amortise sorting, few enough that their records are still in the cache.
-  static constexpr std::size_t kWaitingInCache = 128;
 
   static Hash128 extended(Hash128 state, EventKind kind, Time time, AgentId peer, std::uint64_t message,
                           std::uint64_t amount) {
@@ -237,7 +236,7 @@ class EventStream {
   std::vector<std::uint64_t> omitted_votes_;  ///< They are counted by the position of each fault that affected them.
   bool samples_deliveries_ = false;
   PackedEvents waiting_;
-  std::size_t batch_ = kWaitingInCache;
+  std::size_t batch_ = kWaitingMax;
   Teller teller_;
   std::vector<Observer*> observers_;
   TellerThread* thread_ = nullptr;
