@@ -21,13 +21,13 @@ double natural_log(double x) {
   // x = m 2^e with m near 1; ln m = 2 artanh((m - 1) / (m + 1)), whose series ends fast for |m - 1| < 0.42.
   int exponent = 0;
   double m = std::frexp(x, &exponent);
-  if (m < kSqrtHalf) {
-    m *= 2;
-    exponent--;
-  }
+  const int doublings = m < kSqrtHalf;  // A branch would be mispredicted half of the time.
+  m *= 1 + doublings;
+  exponent -= doublings;
   const double s = (m - 1) / (m + 1);
   const double square = s * s;
   double sum = 0;
+#pragma GCC unroll 13  // The compiler then does the divisions.
   for (int k = 25; k >= 1; k -= 2) sum = sum * square + 1.0 / k;
   return 2 * s * sum + exponent * kLn2;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <memory>
 #include <span>
 
 #include "core/assert.hpp"
@@ -56,7 +57,11 @@ class BitWriter {
 
 class BitReader {
  public:
-  explicit BitReader(const std::byte* bytes) : bytes_(bytes) {}
+  /// A value of up to this width lies within eight consecutive bytes.
+  static constexpr unsigned kNarrowBits = 56;
+
+  /// Requires at least one word.
+  explicit BitReader(std::span<const std::byte> bytes) : bytes_(bytes.data()), last_word_(bytes.size() - 8) {}
 
   std::uint64_t take(unsigned width) {
     const std::byte* const word = bytes_ + at_ / 64 * 8;
@@ -66,11 +71,19 @@ class BitReader {
     at_ += width;
     return width == 64 ? value : value & ((std::uint64_t{1} << width) - 1);
   }
+  /// Like take(), but without a branch. Requires a width of at most kNarrowBits.
+  std::uint64_t take_narrow(unsigned width) {
+    const std::size_t offset = std::min(at_ / 8, last_word_);
+    const std::uint64_t value = load_word(bytes_ + offset) >> (at_ - 8 * offset);
+    at_ += width;
+    return value & ((std::uint64_t{1} << width) - 1);
+  }
   unsigned take_width() { return static_cast<unsigned>(take(kWidthBits)); }
   void skip(std::size_t bits) { at_ += bits; }
 
  private:
   const std::byte* bytes_;
+  std::size_t last_word_;  ///< The offset of the last eight bytes.
   std::size_t at_ = 0;
 };
 
@@ -168,7 +181,7 @@ bool PackedRows::read(std::uint64_t key, std::byte* out) const {
 
   const auto rank = static_cast<std::size_t>(std::popcount(page->present & ((std::uint64_t{1} << at) - 1)));
   const auto rows = static_cast<std::size_t>(std::popcount(page->present));
-  BitReader bits(page->bytes.data());
+  BitReader bits(page->bytes);
   for (std::size_t column = 0; column < columns_; column++) {
     const ColumnLine line = ColumnLine::read(bits);
     bits.skip(rank * line.width);
@@ -185,7 +198,7 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
     return;
   }
 
-  BitReader bits(page.bytes.data());
+  BitReader bits(page.bytes);
   const std::size_t stride = row_bytes();
   for (std::size_t offset = 0; offset < stride; offset += 8) {
     const ColumnLine line = ColumnLine::read(bits);
@@ -198,6 +211,14 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
       continue;
     }
 
+    if (line.width <= BitReader::kNarrowBits && page.present == ~std::uint64_t{0}) {
+      for (std::size_t row = 0; row < kPageRows; row++, on_line += line.slope) {
+        const std::uint64_t value = on_line + bits.take_narrow(line.width);
+        std::memcpy(out + row * stride + offset, &value, sizeof value);
+      }
+      continue;
+    }
+
     for (std::uint64_t left = page.present; left != 0; left &= left - 1, on_line += line.slope) {
       const std::uint64_t value = line.width == 0 ? on_line : on_line + bits.take(line.width);
       std::memcpy(out + static_cast<std::size_t>(std::countr_zero(left)) * stride + offset, &value, sizeof value);
@@ -206,8 +227,9 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
 }
 
 void PackedRows::pack(Page& page) const {
-  std::vector<std::uint64_t> words(columns_ * (kPageRows + 3) + 1);  // a line takes less than three words
-  BitWriter bits(words.data());
+  const std::size_t words_max = columns_ * (kPageRows + 3) + 1;  // A line takes less than three words.
+  const auto words = std::make_unique_for_overwrite<std::uint64_t[]>(words_max);
+  BitWriter bits(words.get());
   std::array<std::uint64_t, kPageRows> values{};
   const std::size_t stride = row_bytes();
   for (std::size_t offset = 0; offset < stride; offset += 8) {

@@ -27,7 +27,7 @@ bool Service::keep(const ClientRequestPtr& request) {
   if (!news(session, *request)) return false;
   forget_waiting(session);
   session.arrival = arrivals_++;
-  queue_.emplace(*session.arrival, request);
+  queue_.emplace_hint(queue_.end(), *session.arrival, request);
   arrival_of_.insert_or_assign(request->digest(), *session.arrival);
   return true;
 }
@@ -160,8 +160,10 @@ void Service::restore(const ServiceState& state) {
 
 void Service::forget_waiting(Session& session) {
   if (!session.arrival) return;
-  arrival_of_.erase(queue_.at(*session.arrival)->digest());
-  queue_.erase(*session.arrival);
+  const auto waiting = queue_.find(*session.arrival);
+  if (const auto known = arrival_of_.find(waiting->second->digest()); known != arrival_of_.end())
+    arrival_of_.erase(known);
+  queue_.erase(waiting);
   session.arrival.reset();
 }
 

@@ -1,5 +1,5 @@
 // The global queue of the exact executor: what happens next, ordered by content. Entries for SimGrid can have equal
-// keys, and then the shape of the heap orders them. Results can depend on that shape (see README.md).
+// keys, and then the shape of the heap orders them. Results can depend on that shape (docs/architecture.md).
 #pragma once
 
 #include <array>

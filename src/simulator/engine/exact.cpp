@@ -45,10 +45,9 @@ void ExactExecutor::prefetch_steps(const QueueEntry& current, std::size_t positi
   if (queue_.empty()) return;
   auto moved = queue_.moved_up(position);
   // The copies of a broadcast share one entry. If it stays near the top, its later copies take the other stages.
-  std::array<QueueEntry, moved.size()> copies;
   if (const Flight* const flight = current.is_in_flight() ? &flights_[current.slot] : nullptr)
     for (std::size_t level = 1, later = 1; level < moved.size() && later < flight->arrivals_left(); level++)
-      if (!moved[level]) moved[level] = &(copies[level] = flight->entry(current.slot, later++));
+      if (!moved[level]) moved[level] = &(coming_copies_[level] = flight->entry(current.slot, later++));
   if (!prefetcher_.has_stacks()) {
     if (moved[2]) prefetch_step<0>(*moved[2]);
     if (moved[1]) prefetch_step<1>(*moved[1]);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -150,6 +151,8 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor>, p
   const bool calm_;
   StepPrefetcher prefetcher_;
   const bool prefetches_;  ///< False if all agents stay in the cache.
+  /// Room for prefetch_steps(), which would otherwise initialise it in every step.
+  std::array<QueueEntry, 4> coming_copies_;
   bool begun_ = false;
   bool interrupted_ = false;
   std::uint64_t handled_ = 0;

@@ -20,16 +20,29 @@ template class Catalog<CriterionKind>;
 template struct ParamKindOf<NameIn<ScoringCatalog>>;
 template struct ParamKindOf<NameIn<MechanismCatalog>>;
 
+namespace {
+
+/// Requires a positive measure. The result is the same on every machine.
+Millionths logarithm_to_base_4(Millionths measured) {
+  // The C library is several times faster than natural_log(), but its last bits vary. That matters only near a tie.
+  constexpr double kMillionthsPerLog = 1e6 / (2 * std::numbers::ln2), kTieMargin = 1e-3;
+  const double estimate = std::log(static_cast<double>(measured) * 1e-6) * kMillionthsPerLog;
+  const auto nearest = static_cast<Millionths>(estimate + std::copysign(0.5, estimate));
+  if (std::abs(estimate - static_cast<double>(nearest)) < 0.5 - kTieMargin) return nearest;
+
+  const double exact = natural_log(static_cast<double>(measured) / 1e6) / (2 * std::numbers::ln2);
+  return static_cast<Millionths>(std::floor(exact * 1e6 + 0.5));
+}
+
+}  // namespace
+
 Millionths normalised_measure(const Criterion& criterion, Millionths measured) {
   if (has_scale(criterion)) return share_of_range(criterion, measured);
 
   // The logarithms of all other measures lie within 15 of 0. A floor near them would make the unit of a measure count.
   constexpr Millionths kInfinite = 1000 * kOne;
   Millionths logarithm = measured > 0 ? kInfinite : -kInfinite;
-  if (measured > 0 && measured < kUnbounded) {
-    const double exact = natural_log(static_cast<double>(measured) / 1e6) / (2 * std::numbers::ln2);
-    logarithm = static_cast<Millionths>(std::floor(exact * 1e6 + 0.5));
-  }
+  if (measured > 0 && measured < kUnbounded) logarithm = logarithm_to_base_4(measured);
   return criterion.better == Better::higher ? logarithm : -logarithm;
 }
 

@@ -46,8 +46,8 @@ void MarketWelfare::on_placed(AgentId bidder, const BidPlaced& bid) {
 
   const TaskPlan& plan = *task->plan;
   const AuctionTerms& terms = terms_of({bid.auctioneer, bid.task}, plan);
-  const std::optional<Ability> own = task->open ? ability(bid.auctioneer, terms, *task->open, *task, bidder)
-                                                : ability(bid.auctioneer, terms, plan.task(bid.task), *task, bidder);
+  const std::optional<Ability> own =
+      task->open ? ability(terms, *task->open, *task, bidder) : ability(terms, plan.task(bid.task), *task, bidder);
   if (const Ability said{bid.cost, bid.quality, bid.performance}; own != said) task->bids[bidder] = said;
 }
 
@@ -60,7 +60,7 @@ void MarketWelfare::observe(const Event& event) {
   forget_results();
   const auto update = [&](const Key& key, AgentId bidder, const auto& change) {
     if (Task* task = tasks_.find(key))
-      change(*task, ability(key.first, terms_of(key, *task->plan), task->plan->task(key.second), *task, bidder));
+      change(*task, ability(terms_of(key, *task->plan), task->plan->task(key.second), *task, bidder));
   };
 
   if (event.record->as<AuctionOpened>()) {
@@ -113,6 +113,7 @@ void MarketWelfare::on_opened(const Event& event) {
   for (const AuctionTask& task : call.tasks) {
     Task& account = tasks_[{event.agent, task.number}];
     account.plan = plan;
+    account.auctioneer_key = facts_.roster.random_key(event.agent);
     account.open = std::make_shared<const AuctionTask>(plan->task(task.number));
     if (account.open->name == task.name) continue;
 
@@ -182,15 +183,14 @@ const AuctionTerms& MarketWelfare::terms_of(const Key& key, const TaskPlan& plan
   return cycle->second[(key.second - 1) % cycle->second.size()];
 }
 
-std::optional<MarketWelfare::Ability> MarketWelfare::ability(AgentId auctioneer, const AuctionTerms& terms,
-                                                             const AuctionTask& task, const Task& account,
-                                                             AgentId bidder) const {
+std::optional<MarketWelfare::Ability> MarketWelfare::ability(const AuctionTerms& terms, const AuctionTask& task,
+                                                             const Task& account, AgentId bidder) const {
   if (const auto bid = account.bids.find(bidder); bid != account.bids.end()) return bid->second;
   const Bidder* known = find_bidder(bidder);
   if (!known) return std::nullopt;
 
   const BidderAbility& declared = known->declared;
-  const std::optional<Millionths> cost = declared.cost(known->draws, facts_.roster.random_key(auctioneer), task);
+  const std::optional<Millionths> cost = declared.cost(known->draws, account.auctioneer_key, task);
   if (!cost) return std::nullopt;
   const DoneSo done = best_done(terms, *cost, declared.quality_at(task).value_or(0));
   return Ability{done.cost, done.quality, declared.performance};
@@ -272,7 +272,7 @@ MarketWelfare::Gains MarketWelfare::gains(const Key& key, const Task& account, b
 
   Gains found;
   const auto consider = [&](AgentId bidder) {
-    const std::optional<Ability> own = ability(key.first, terms, task, account, bidder);
+    const std::optional<Ability> own = ability(terms, task, account, bidder);
     if (!own || (only_cheapest && task.reserve - own->cost <= found.best)) return;
     if (!is_eligible(plan, terms, task, bidder, *own)) return;
     const Millionths gain = worth(terms, *rule, task, *own) - own->cost;
@@ -303,7 +303,9 @@ void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>
   Millionths best = 0;
   for (std::uint32_t at = 0; at < numbers.size(); at++) {
     const Key key{auctioneer, numbers[at]};
-    const Task account = tasks_.all().contains(key) ? tasks_.all().at(key) : Task{.plan = plan_of(key)};
+    const Task account = tasks_.all().contains(key)
+                             ? tasks_.all().at(key)
+                             : Task{.plan = plan_of(key), .auctioneer_key = facts_.roster.random_key(key.first)};
     balance.worth += account.worth;
     balance.paid += account.paid;
     balance.cost += account.cost;

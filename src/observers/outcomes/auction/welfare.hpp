@@ -81,6 +81,7 @@ class MarketWelfare {
     Millionths worth = 0, paid = 0, cost = 0;
     /// The plan of its auctioneer's group, or one that is made from its latest call.
     std::shared_ptr<const TaskPlan> plan{};
+    std::uint64_t auctioneer_key = 0;   ///< The costs that bidders declare depend on this random key.
     std::map<AgentId, Ability> bids{};  ///< Only the bids that do not follow from the bidder's declaration are kept.
     std::shared_ptr<const AuctionTask> open{};  ///< The plan's description, from a call until the task is closed.
     std::optional<Millionths> delivered{};      ///< The quality of the accepted result.
@@ -119,8 +120,8 @@ class MarketWelfare {
   /// Returns the terms of the task's auctions, which are those of its plan unless it has its own `criteria`.
   const AuctionTerms& terms_of(const Key& key, const TaskPlan& plan) const;
   /// Returns nothing if the bidder cannot do the task.
-  std::optional<Ability> ability(AgentId auctioneer, const AuctionTerms& terms, const AuctionTask& task,
-                                 const Task& account, AgentId bidder) const;
+  std::optional<Ability> ability(const AuctionTerms& terms, const AuctionTask& task, const Task& account,
+                                 AgentId bidder) const;
   bool is_eligible(const TaskPlan& plan, const AuctionTerms& terms, const AuctionTask& task, AgentId bidder,
                    const Ability& own) const;
   /// The task's value by a quasi-linear rule that gives quality or performance a worth, and otherwise its reserve.

@@ -23,6 +23,16 @@ namespace conclave {
 
 namespace {
 
+/// Like find(), but looks at the last few entries first. Most events name one of the latest slots and requests.
+template <class Map>
+typename Map::iterator find_recent(Map& map, const typename Map::key_type& key) {
+  constexpr std::size_t kRecentEntries = 6;
+  auto entry = map.end();
+  for (std::size_t left = std::min(kRecentEntries, map.size()); left > 0; left--)
+    if ((--entry)->first == key) return entry;
+  return map.find(key);
+}
+
 class RequestStages final : public StageTracker {
  public:
   explicit RequestStages(const Roster& roster) : roster_(roster) {
@@ -41,7 +51,7 @@ class RequestStages final : public StageTracker {
     } else if (const auto* decided = event.record->as<Decided>()) {
       on_decided(*decided, event.time);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
-      requests_.try_emplace({event.agent, issued->request}, Progress{event});
+      requests_.try_emplace(requests_.end(), {event.agent, issued->request}, Progress{event});
     } else if (const auto* queued = event.record->as<RequestQueued>()) {
       queued_.try_emplace({event.agent, queued->request}, event);
     } else if (const auto* started = event.record->as<WorkUnitStarted>()) {
@@ -49,7 +59,8 @@ class RequestStages final : public StageTracker {
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       ends_.add(event, event.agent, completed->request);
     } else if (const auto* proposed = event.record->as<Proposed>()) {
-      slots_[{proposed->sequence, proposed->digest}] = {event, replica(event.agent).view};
+      const Slot slot{event, replica(event.agent).view};
+      slots_.insert_or_assign(slots_.end(), {proposed->sequence, proposed->digest}, slot);
       first_proposers_.try_emplace(roster_.group_of(event.agent).agents.first, Leadership{event.time, event.agent});
     } else if (const auto* entered = event.record->as<ViewEntered>()) {
       Replica& own = replica(event.agent);
@@ -65,7 +76,7 @@ class RequestStages final : public StageTracker {
 
   void list(std::string_view kind, const StagedUnit& unit, EventSteps& steps, std::vector<UnitStage>& stages) override {
     const bool is_bundled = kind != kRequestsWork;
-    const auto known = requests_.lower_bound({unit.owner, unit.number});
+    const auto known = first_request_from({unit.owner, unit.number});
     const bool is_known = known != requests_.end() && known->first.first == unit.owner &&
                           (is_bundled || known->first.second == unit.number);
     const Progress request = is_known ? known->second : Progress();
@@ -123,10 +134,18 @@ class RequestStages final : public StageTracker {
     Slot slot{};  ///< The slot in which the request was first executed.
     Time executed = kNever;
   };
+  using Requests = std::map<std::pair<AgentId, std::uint64_t>, Progress>;
 
   Replica& replica(AgentId agent) {
     if (replicas_.size() <= index(agent)) replicas_.resize(index(agent) + std::size_t{1});
     return replicas_[index(agent)];
+  }
+
+  /// Returns the lower bound of the key. Units are mostly listed in the order of their requests.
+  Requests::const_iterator first_request_from(const Requests::key_type& key) {
+    if (last_listed_ != requests_.end()) ++last_listed_;
+    if (last_listed_ == requests_.end() || last_listed_->first != key) last_listed_ = requests_.lower_bound(key);
+    return last_listed_;
   }
 
   /// The transactions of a bundle start in consecutive events, so the first one stands for all.
@@ -157,7 +176,7 @@ class RequestStages final : public StageTracker {
     // As with executions, most events repeat the previous one.
     const std::pair key(decided.sequence, decided.digest);
     if (std::exchange(last_decided_, key) == key) return;
-    if (const auto slot = slots_.find(key); slot != slots_.end())
+    if (const auto slot = find_recent(slots_, key); slot != slots_.end())
       slot->second.decided = std::min(slot->second.decided, time);
   }
 
@@ -168,9 +187,10 @@ class RequestStages final : public StageTracker {
 
     // Replicas execute a request at about the same time, so most events repeat the previous one.
     if (std::exchange(last_executed_, request) == request) return;
-    Progress& progress = requests_[request];
+    const auto known = find_recent(requests_, request);
+    Progress& progress = known != requests_.end() ? known->second : requests_[request];
     if (progress.executed != kNever) return;
-    if (const auto slot = slots_.find({executed.sequence, executed.digest}); slot != slots_.end())
+    if (const auto slot = find_recent(slots_, {executed.sequence, executed.digest}); slot != slots_.end())
       progress = {progress.issued, slot->second, time};
   }
 
@@ -183,7 +203,8 @@ class RequestStages final : public StageTracker {
   std::vector<Replica> replicas_;                  ///< The index is the agent.
   std::map<AgentId, Leadership> first_proposers_;  ///< The key is the first agent of a group.
   std::map<std::pair<std::uint64_t, Digest>, Slot> slots_;
-  std::map<std::pair<AgentId, std::uint64_t>, Progress> requests_;
+  Requests requests_;
+  Requests::const_iterator last_listed_ = requests_.end();
   std::set<std::string_view> bundled_kinds_;
   /// The bundles that have waited for a session.
   std::map<std::pair<AgentId, std::uint64_t>, EventPlace> queued_;

@@ -47,10 +47,13 @@ bool WaitMeter::reads_record(const RecordType& kind) const {
 }
 
 std::span<StageTracker* const> WaitMeter::readers_of(const RecordType& type) {
-  const auto [known, is_new] = trackers_by_tag_.try_emplace(type.tag);
-  for (std::size_t i = 0; is_new && i < trackers_.size(); i++)
-    if (trackers_[i]->reads_record(type)) known->second.push_back(trackers_[i].get());
-  return known->second;
+  for (const RecordReaders& known : record_readers_)
+    if (known.tag == type.tag) return known.trackers;
+
+  RecordReaders& added = record_readers_.emplace_back(RecordReaders{type.tag, {}});
+  for (const auto& tracker : trackers_)
+    if (tracker->reads_record(type)) added.trackers.push_back(tracker.get());
+  return added.trackers;
 }
 
 void WaitMeter::observe(const Event& event) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -34,6 +33,11 @@ class WaitMeter final : public Observer {
                                                 const WorkLedger& ledger);
 
  private:
+  struct RecordReaders {
+    std::uint32_t tag;
+    std::vector<StageTracker*> trackers;
+  };
+
   std::span<StageTracker* const> readers_of(const RecordType& type);
   void limit_steps(const RunFacts& facts, RunOptions& options);
 
@@ -41,7 +45,7 @@ class WaitMeter final : public Observer {
   std::optional<StepForecast> forecast_;  ///< It is empty if the steps have no limit.
   LossLog losses_;
   std::vector<std::unique_ptr<StageTracker>> trackers_;
-  std::map<std::uint32_t, std::vector<StageTracker*>> trackers_by_tag_;  ///< The key is the tag of a kind of record.
+  std::vector<RecordReaders> record_readers_;  ///< A run has few kinds of records that a tracker reads.
   std::vector<PathReader*> readers_;
   std::unique_ptr<RunPaths> paths_;
 };

@@ -87,7 +87,13 @@ class PbftLog {
   /// Discards the slots up to a stable checkpoint.
   void truncate(std::uint64_t sequence) {
     CONCLAVE_ASSERT(sequence <= executed_);
-    slots_.erase(slots_.begin(), slots_.upper_bound(sequence));
+
+    // Few slots remain, so moving them to a new tree is cheaper than rebalancing this one for each of the others.
+    Slots later;
+    for (auto slot = slots_.upper_bound(sequence); slot != slots_.end();)
+      later.insert(later.end(), slots_.extract(slot++));
+    slots_ = std::move(later);
+
     recent_ = {};
     truncated_ = sequence;
   }
