@@ -17,18 +17,13 @@ void LossHistory::add(const LossHistory& other, Millionths share) {
 }
 
 Millionths LossHistory::conditional_value_at_risk(Millionths alpha) const {
+  // Most cases have no loss. They add only weight, so they need not be sorted.
   Millionths all = 2 * kOne;
-  bool has_loss = false;
+  std::vector<Case> worst{{kOne, kOne}};
   for (const Case& each : cases_) {
     all += each.weight;
-    has_loss = has_loss || each.loss > 0;
+    if (each.loss > 0) worst.push_back(each);
   }
-
-  // Most bidders have never caused a loss. Their cases add only weight, so they need not be sorted.
-  std::vector<Case> worst;
-  if (has_loss) worst.assign(cases_.begin(), cases_.end());
-  worst.push_back({0, kOne});
-  worst.push_back({kOne, kOne});
   std::sort(worst.begin(), worst.end(), [](const Case& a, const Case& b) { return a.loss > b.loss; });
 
   const Millionths tail = std::max<Millionths>(1, scaled(all, kOne - alpha, kOne));
