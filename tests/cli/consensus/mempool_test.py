@@ -120,11 +120,14 @@ class Faults(MempoolTest):
                 self.assertEqual("holds", check(result, "availability")["state"])
                 self.assertGreaterEqual(check(result, "progress")["judged"], 1500)
 
-    def test_progress_excuses_more_than_f_faulty_clients(self):
+    def test_more_than_f_faulty_clients_miss_no_deadline_but_stop_the_service(self):
         for behaviour in "crash", "silent":
             with self.subTest(behaviour):
-                result = self.simulate(cluster(faults=[{"behaviour": behaviour, "agents": "client[2..3]", "at": "600ms"}]))
-                self.assertIn("excused, because more than f clients of the mempool", check(result, "progress")["detail"])
+                faults = [{"behaviour": behaviour, "agents": "client[2..3]", "at": "600ms"}]
+                progress = check(self.simulate(cluster(faults=faults), code=CHECK_FAILED), "progress")
+                self.assertNotEqual("violated", progress["state"])
+                self.assertIn("excused, because more than f clients of the mempool", progress["detail"])
+                self.assertIn("no waiting work has completed since", progress["detail"])
 
     def test_its_bound_starts_again_after_such_an_outage(self):
         down = {"behaviour": "crash_recover", "agents": "client[2..3]", "at": "600ms", "until": "5s", "state": "kept"}

@@ -164,7 +164,10 @@ class Progress final : public Checker, public EndDemand {
     const auto all_requests = [this](Time at, const WorkAccount::Visit& visit) { requests_->each(at, visit); };
     mempool_outages_ = MempoolOutages(estimate_, requests_->timeline(), all_requests, end.at);
     const std::string kinds = judge_all(end.at);
-    Verdict verdict = with_cases(worded_verdict(kinds), tally_.cases());
+    CaseCounts cases = tally_.cases();
+    if (!violation_) cases.unserved_since = std::min(cases.unserved_since, mempool_stopped_at_);
+
+    Verdict verdict = with_cases(worded_verdict(kinds), cases);
     if (const AgentId owner = starved_owner(); owner != kNobody)
       verdict.values.emplace_back(kStarvedOwner, roster_.name(owner));
     return verdict;
@@ -288,12 +291,9 @@ class Progress final : public Checker, public EndDemand {
     });
     has_queued_ = has_queued_ || older.has_excused();
 
-    const auto owed_units = [&](Time at, const WorkAccount::Visit& visit) {
-      units(at, [&](const WorkUnit& unit) {
-        if (!mempool_outages_.holds_up(unit, end)) visit(unit);
-      });
-    };
-    tally_.look_for_stop(owed_units, end);
+    // The tally takes the transactions without a deadline for excused, but their mempool has stopped serving them.
+    tally_.look_for_stop(units, end);
+    if (without_mempool_ > 0) mempool_stopped_at_ = std::min(mempool_stopped_at_, tally_.unserved_since(units, end));
   }
 
   /// A unit that its owner has refused has its answer too.
@@ -398,6 +398,7 @@ class Progress final : public Checker, public EndDemand {
   bool has_judged_early_ = false;      ///< A stranded request has failed before its deadline.
   MempoolOutages mempool_outages_;     ///< It is empty until the run has ended.
   std::uint64_t without_mempool_ = 0;  ///< The transactions that such an outage has excused.
+  Time mempool_stopped_at_ = kNever;   ///< The start of the wait of those transactions, if it is a stop of service.
   bool has_queued_ = false;
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
@@ -423,7 +424,8 @@ const bool registered = CheckerCatalog::add<Progress>(
      .summary = "requests of honest clients complete within a bound",
      .about = "A case is a request of an honest client, a unit of work that a protocol "
               "marks, or a planned change of members. The bound of a transaction starts again after more than f "
-              "clients of its `mempool` were down or Byzantine at once, and it is excused if they stay so.",
+              "clients of its `mempool` were down or Byzantine at once. If they stay so, it misses no deadline, but "
+              "the run fails because the service has stopped.",
      .traits = {.checker = {.property = PropertyKind::liveness, .judges_marked_work = true},
                 .idle_when_silent = true}});
 

@@ -92,9 +92,4 @@ Time MempoolOutages::deadline(const WorkUnit& unit, Time due, Duration within) c
   return due;
 }
 
-bool MempoolOutages::holds_up(const WorkUnit& unit, Time end) const {
-  if (unit.state != WorkState::open || submitted_at(unit) != kNever) return false;
-  return std::ranges::any_of(outages_for(unit), [end](const TimeWindow& outage) { return outage.contains(end); });
-}
-
 }  // namespace conclave

@@ -26,8 +26,6 @@ class MempoolOutages {
   /// Returns the deadline of a unit that is otherwise due at `due`. The bound starts again after each outage that
   /// begins before the deadline, or at the unit's submission during it. Without either, the result is kNever.
   Time deadline(const WorkUnit& unit, Time due, Duration within) const;
-  /// True if the unit is open and not submitted, and its owner's mempool is out at `end`.
-  bool holds_up(const WorkUnit& unit, Time end) const;
 
  private:
   /// The outages of the owner's mempool that end after the unit's offer.
