@@ -9,7 +9,7 @@
 // its digest: of its words and of whom it is for. When the client believes them, the message leaves with their answers.
 // The receiver lets it in if f + 1 replicas have signed that very digest; one of them is honest, so the message stands
 // in the history that all honest replicas share. A sender that changes a word after the vote, or tells it to somebody
-// else, has no such answers to show.
+// else, has no such answers to show. The replicas can work on several messages at once, which leave in their own order.
 //
 // With `messages: [award]` around auctioneers and bidders no contract comes into being that is not on record; with
 // `[hierarchy_charter]` around the members of a hierarchy no office does.
@@ -27,26 +27,26 @@
 #include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/commitment.hpp"
+#include "words/consensus/embedded_client.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/refusals.hpp"
 
 namespace conclave {
 namespace {
-
-constexpr std::string_view kClient = "consensus_client";
 
 class Committed final : public Companion {
  public:
   struct Options {
     MessageKinds messages;
-    CompanionOptions<kClient> client;
+    EmbeddedClientOptions client;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
               .require("messages", &Options::messages,
                        "kinds of messages that need agreement, such as `award`; must be equal at sender and receiver")
-              .require(
-                  "consensus_client", &Options::client,
-                  "options of the client that submits them; `replicas` and `f` must be equal at sender and receiver");
+              .require("consensus_client", &Options::client,
+                       "options of the client that submits them; `replicas` and `f` must be equal at sender and "
+                       "receiver, and `outstanding` is 64 by default");
       return table;
     }
   };
@@ -86,20 +86,17 @@ class Committed final : public Companion {
   }
 
   void on_said(const View&, const Record& event, Outbox& out) override {
-    const auto* completed = event.as<RequestCompleted>();
-    const auto waited = completed ? waiting_.extract(completed->request) : decltype(waiting_)::node_type();
-    if (!waited) return;
-    Waiting& agreed = waited.mapped();
-    MessageCommitted committed;
-    committed.request = completed->request;
-    committed.kind = agreed.message->body->type->name;
-    committed.message = agreed.digest;
-    out.emit(std::move(committed));
-    CommittedMessage proven;
-    proven.message = agreed.message;
-    for (const auto& [replica, answer] : agreed.answers) proven.answers.push_back(answer);
-    *body_of(agreed.effect) = share(std::move(proven));
-    out.put(std::move(agreed.effect));
+    if (const auto* refusal = event.as<RefusalAccepted>()) {
+      waiting_.erase(refusal->request);
+    } else if (const auto* completed = event.as<RequestCompleted>()) {
+      if (const auto agreed = waiting_.find(completed->request); agreed != waiting_.end())
+        agreed->second.is_agreed = true;
+    }
+
+    while (!waiting_.empty() && waiting_.begin()->second.is_agreed) {
+      auto first = waiting_.extract(waiting_.begin());
+      send_with_answers(first.key(), first.mapped(), out);
+    }
   }
 
   // The receiver.
@@ -118,13 +115,28 @@ class Committed final : public Companion {
   }
 
  private:
-  /// A message that the replicas have yet to agree on.
+  /// A message that the replicas have yet to agree on, or that waits for an earlier one.
   struct Waiting {
     Effect effect;
     AddressedMessagePtr message;
     Digest digest;
     std::map<AgentId, RecordPtr> answers;  ///< by replica
+    bool is_agreed = false;
   };
+
+  static void send_with_answers(std::uint64_t request, Waiting& agreed, Outbox& out) {
+    MessageCommitted committed;
+    committed.request = request;
+    committed.kind = agreed.message->body->type->name;
+    committed.message = agreed.digest;
+    out.emit(std::move(committed));
+
+    CommittedMessage proven;
+    proven.message = agreed.message;
+    for (const auto& [replica, answer] : agreed.answers) proven.answers.push_back(answer);
+    *body_of(agreed.effect) = share(std::move(proven));
+    out.put(std::move(agreed.effect));
+  }
 
   static const Group& replicas(const Options& options, const Deployment& deployment) {
     return *deployment.roster.find(options.client.chosen.options.find("replicas")->text);
@@ -154,6 +166,7 @@ class Committed final : public Companion {
     const auto waiting = reply ? waiting_.find(ClientSession::plain(reply->number)) : waiting_.end();
     if (waiting == waiting_.end() || reply->subject != waiting->second.digest || !replicas_.contains(message.from))
       return;
+    if (waiting->second.is_agreed) return;
     std::map<AgentId, RecordPtr>& answers = waiting->second.answers;
     if (!answers.contains(message.from) && view.crypto.verify(*reply, message.from))
       answers.emplace(message.from, reply);

@@ -10,6 +10,7 @@
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
+#include "words/consensus/embedded_client.hpp"
 
 namespace conclave {
 namespace {
@@ -79,7 +80,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
     return diagnostics.error(written.at, "`vote_requester` has neither `voters` nor `samples`",
                              "name a group of `model_voter` agents, or give the number of its own answers per task");
   if (!voters && log.client)
-    return diagnostics.error(place_of_option(written, kVoteLogClient), "voting through consensus needs `voters`",
+    return diagnostics.error(place_of_option(written, kEmbeddedClientName), "voting through consensus needs `voters`",
                              "name a group of `model_voter` agents, or remove `consensus_client`");
 
   if (voters) {

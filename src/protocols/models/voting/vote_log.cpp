@@ -8,6 +8,7 @@
 #include "core/clock.hpp"
 #include "core/component.hpp"
 #include "protocols/models/caller/caller_options.hpp"
+#include "words/consensus/embedded_client.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -18,8 +19,6 @@ using SubjectWords = std::array<std::uint64_t, 4>;
 /// The first word of a subject is this plus the kind of entry. A real digest begins so with probability 3 / 2^64.
 constexpr std::uint64_t kPollEntryTag = 0x706f6c6c20202000;
 constexpr std::uint32_t kPollEntryBytes = 32;
-/// The default of `outstanding`. The client cannot derive it, because a voter has no workload.
-constexpr std::uint32_t kVoteLogSessions = 64;
 
 }  // namespace
 
@@ -36,10 +35,8 @@ std::optional<PollEntry> PollEntry::from(const Digest& subject) {
 }
 
 std::optional<VoteLogOptions> ParamType<VoteLogOptions>::read(const Value& value, Diagnostics& diagnostics) {
-  Value given = value.kind == Value::Kind::null ? Value::map(value.at) : value;
-  if (given.is_map() && !given.find("outstanding"))
-    given.set("outstanding", ParamType<std::uint32_t>::write(kVoteLogSessions));
-  return VoteLogOptions{ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kVoteLogClient), given, diagnostics)};
+  const std::optional<EmbeddedClientOptions> client = ParamType<EmbeddedClientOptions>::read(value, diagnostics);
+  return client ? std::optional(VoteLogOptions{client->chosen}) : std::nullopt;
 }
 
 void VoteLogOptions::check(const Deployment& deployment, const Value& written, Diagnostics& diagnostics) const {
@@ -50,7 +47,7 @@ void VoteLogOptions::check(const Deployment& deployment, const Value& written, D
 
   const Group& group = *deployment.roster.find(replicas());
   const NetworkEstimate& estimate = deployment.estimate;
-  const Value* key = written.find(kVoteLogClient);
+  const Value* key = written.find(kEmbeddedClientName);
   check_same_layers(deployment, group, key ? key->at : written.at, diagnostics);
 
   if (!estimate.options(group.name, group.protocol) ||

@@ -16,7 +16,6 @@
 namespace conclave {
 
 inline constexpr std::string_view kVoteTally = "vote_tally";
-inline constexpr std::string_view kVoteLogClient = "consensus_client";
 
 struct PollEntry {
   enum class Kind : std::uint8_t { open, vote, close };
