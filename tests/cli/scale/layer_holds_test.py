@@ -84,11 +84,16 @@ class DerivedTimers(ScaleTest):
 
 class NoCliff(ScaleTest):
     def test_one_more_agent_neither_slows_the_pipeline_nor_makes_it_suspect_members(self):
-        small, large = (self.simulate(pipeline(agents), "--strict") for agents in (32, 33))
-        self.assertEqual(100, large["work"]["auctioned_tasks"]["offered"])
-        self.assertEqual(0, large["outcome"]["hierarchy"]["reorganisations"])
-        median = [each["work_timing"]["auctioned_tasks"]["latency_ns"]["p50"] for each in (small, large)]
-        self.assertLess(median[1], 1.2 * median[0])
+        # The ratio of one seed varies by a quarter, so the medians of four are summed.
+        medians = {32: 0, 33: 0}
+        for seed in range(1, 5):
+            small, large = (self.simulate(pipeline(agents), "--strict", seed=seed) for agents in medians)
+            self.assertEqual(100, large["work"]["auctioned_tasks"]["offered"])
+            self.assertEqual(0, large["outcome"]["hierarchy"]["reorganisations"])
+            for agents, result in zip(medians, (small, large)):
+                medians[agents] += result["work_timing"]["auctioned_tasks"]["latency_ns"]["p50"]
+
+        self.assertLess(medians[33], 1.2 * medians[32])
         self.assertEqual([], advisories(small, "causal_algorithm"))
         self.assertEqual(["hybrid"], [note["values"]["algorithm"] for note in advisories(large, "causal_algorithm")])
 
