@@ -33,6 +33,15 @@ class ConcurrentMessages(CliTest):
         self.assertNotEqual(sorted(agreed), agreed)
         self.assertEqual(sorted(agreed), sent)
 
+    def test_awards_beyond_the_sessions_wait_and_are_all_committed(self):
+        burst = TWENTY_AWARDS.replace("requests: 20, every: 1ms", "requests: 200, every: 10us")
+        self.run_json(self.write("a.yaml", burst), "--trace", "--out", "run")
+        records = [json.loads(line).get("record", {}) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()]
+        sent = [record["request"] for record in records if record.get("name") == "message_committed"]
+
+        self.assertGreaterEqual(len(sent), 200)
+        self.assertEqual(list(range(sent[0], sent[0] + len(sent))), sent)
+
 
 if __name__ == "__main__":
     unittest.main()
