@@ -26,21 +26,21 @@ class ConcurrentMessages(CliTest):
     def test_awards_leave_in_their_order_although_the_replicas_agree_in_another(self):
         reordering = "faults: [{ link: reorder, probability: 50%, spread: 50ms }]"
         self.run_json(self.write("a.yaml", TWENTY_AWARDS + reordering), "--trace", "--out", "run")
-        records = [json.loads(line).get("record", {}) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()]
-        agreed, sent = ([record["request"] for record in records if record.get("name") == name]
-                        for name in ("request_completed", "message_committed"))
+        agreed = self.requests_of("request_completed")
 
         self.assertNotEqual(sorted(agreed), agreed)
-        self.assertEqual(sorted(agreed), sent)
+        self.assertEqual(sorted(agreed), self.requests_of("message_committed"))
 
-    def test_awards_beyond_the_sessions_wait_and_are_all_committed(self):
-        burst = TWENTY_AWARDS.replace("requests: 20, every: 1ms", "requests: 200, every: 10us")
-        self.run_json(self.write("a.yaml", burst), "--trace", "--out", "run")
+    def test_awards_beyond_the_sessions_wait_for_one_and_the_run_says_so(self):
+        burst = TWENTY_AWARDS.replace("20, every: 1ms", "200, every: 100us").replace("capacity: 20", "capacity: 200")
+        report = self.run_json(self.write("a.yaml", burst), "--trace", "--out", "run")
+
+        self.assertEqual(list(range(1, 201)), self.requests_of("message_committed"))
+        self.assertIn("queued in their client", json.dumps(report["causes"]))
+
+    def requests_of(self, event):
         records = [json.loads(line).get("record", {}) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()]
-        sent = [record["request"] for record in records if record.get("name") == "message_committed"]
-
-        self.assertGreaterEqual(len(sent), 200)
-        self.assertEqual(list(range(sent[0], sent[0] + len(sent))), sent)
+        return [record["request"] for record in records if record.get("name") == event]
 
 
 if __name__ == "__main__":
