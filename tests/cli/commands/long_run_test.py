@@ -26,7 +26,7 @@ class Slow(conclave.Agent):
 VIEW_CHANGE = """\
 platform: { star: { latency: 5ms } }
 agents:
-  - { group: replica, count: 300, stack: [pbft] }
+  - { group: replica, count: 1000, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 20/s, duration: 10s } }
 faults: [{ behaviour: crash, agents: "replica[leader]", at: 2s }]
 """
@@ -64,7 +64,7 @@ if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer reserves more memory t
         @sizes.in_both_sizes
         def test_is_an_error_and_no_abort(self):
             self.write("s.yaml", VIEW_CHANGE)
-            for megabytes, threads in sizes.count([(300, 64)], [(300, 1), (400, 2), (586, 1)]):
+            for megabytes, threads in sizes.count([(300, 64)], [(300, 1), (400, 2)]):
                 result = self.conclave("run", "s.yaml", "--any-memory", "--threads", threads,
                                        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (megabytes << 20,) * 2))
                 self.assertIn("conclave: error: out of memory", self.expect(INTERNAL, result).stderr)

@@ -11,10 +11,10 @@ from support import CHECK_FAILED, OK, PROJECT, CliTest
 OWN = (PROJECT / "docs/templates/python/consensus/unison.py").read_text()
 
 
-def scenario(protocol, liars, replicas=4, every="1s", layers=(), **fault):
+def scenario(protocol, liars, replicas=4, every="1s", requests=10, layers=(), **fault):
     return {"faults": [{"behaviour": "equivocate", "agents": f"replica[0..{liars - 1}]", **fault}], "agents": [
         {"group": "replica", "count": replicas, "stack": [*layers, protocol]},
-        {"group": "client", "stack": [*layers, "consensus_client"], "workload": {"requests": 10, "every": every}}]}
+        {"group": "client", "stack": [*layers, "consensus_client"], "workload": {"requests": requests, "every": every}}]}
 
 
 class Equivocation(CliTest):
@@ -31,10 +31,12 @@ class Equivocation(CliTest):
 
     @in_both_sizes
     def test_the_resilience_bound_is_tight(self):
-        for protocol, f, every in itertools.product(BYZANTINE, count([1], [1, 2]), count(["1s"], ["10s", "1s", "20ms"])):
+        # In Mysticeti, only some turns of a lying leader lead to a fork, so each workload lasts for at least a second.
+        workloads = count([("1s", 10)], [("10s", 10), ("1s", 10), ("20ms", 50)])
+        for protocol, f, (every, requests) in itertools.product(BYZANTINE, count([1], [1, 2]), workloads):
             with self.subTest(protocol, f=f, every=every):
-                self.assert_passes(scenario(protocol, f, 3 * f + 1, every))
-                self.assert_forks(scenario(protocol, f + 1, 3 * f + 1, every))
+                self.assert_passes(scenario(protocol, f, 3 * f + 1, every, requests))
+                self.assert_forks(scenario(protocol, f + 1, 3 * f + 1, every, requests))
 
     def test_a_protocol_of_the_user(self):
         own = {"python": ["unison.py"]}

@@ -13,11 +13,12 @@ agents:
   - { group: auctioneer, stack: [auctioneer], auctioneer: { tasks: [{ operations: 20Gf }] }, workload: { requests: 8, every: 1s } }
   - { group: bidder, count: 8, stack: [bidder], bidder: { capacity: 1 } }
 """
-# A bar is at least one unit wide, so it can reach that far into the next.
+# A bar is at least one unit wide, so it can reach that far into the next. Each chart has its own coordinates.
 OVERLAPS = """{
-    const bars = [...document.querySelectorAll("rect.bar")].map((bar) => bar.getBBox());
+    const box = (bar) => Object.assign(bar.getBBox(), { chart: bar.ownerSVGElement });
+    const bars = [...document.querySelectorAll("rect.bar")].map(box);
     const shared = (a, b, place, size) => Math.min(a[place] + a[size], b[place] + b[size]) - Math.max(a[place], b[place]);
-    const overlap = (a, b) => shared(a, b, "x", "width") > 1.2 && shared(a, b, "y", "height") > 0.02;
+    const overlap = (a, b) => a.chart === b.chart && shared(a, b, "x", "width") > 1.2 && shared(a, b, "y", "height") > 0.02;
     [bars.length, bars.filter((a, i) => bars.some((b, j) => j < i && overlap(a, b))).length] }"""
 
 

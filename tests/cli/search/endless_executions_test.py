@@ -1,5 +1,7 @@
 """An execution that does not end never lets a search pass, and a slow one is no violation."""
 
+import os
+import pathlib
 import signal
 import subprocess
 import unittest
@@ -41,6 +43,16 @@ checks: [no_exceptions]
 STACK = r'(?s)does not end.*the step of node\[\d\].*fragile.py", line 17 in on_message.*run found\.yaml'
 
 
+def most_cpu_seconds(pid):
+    """Returns the most user time that the process or one of its descendants has used."""
+    try:
+        ticks = int(pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11])
+        children = pathlib.Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    except (FileNotFoundError, ProcessLookupError):
+        return 0
+    return max([ticks / os.sysconf("SC_CLK_TCK"), *map(most_cpu_seconds, children)])
+
+
 class Steps(PythonTest):
     def command(self, body, *options, copies=2):
         self.write("fragile.py", PROTOCOL.format(body=body, copies=copies))
@@ -69,11 +81,10 @@ class Steps(PythonTest):
 
     @only_in_full
     def test_an_interrupt_reports_it(self):
-        body = "while True: __import__('resource').getrusage(0).ru_utime > 3 and open('late', 'w').close()"
-        search = subprocess.Popen([PROGRAM, *self.command(body)], cwd=self.folder, env=clean_environment(), text=True,
-                                  stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        search = subprocess.Popen([PROGRAM, *self.command("while True: pass")], cwd=self.folder, env=clean_environment(),
+                                  text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(end, search)
-        wait_until((self.folder / "late").exists, "3 s of CPU time")
+        wait_until(lambda: most_cpu_seconds(search.pid) > 3, "3 s of CPU time")
         search.send_signal(signal.SIGINT)
         self.assertRegex(search.communicate(timeout=30)[1], STACK)
         self.assertEqual(INTERRUPTED, search.returncode)
