@@ -31,7 +31,8 @@ SKIPPED_STEPS_PER_VALUE = 200
 NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
 _FUNCTIONS = (types.FunctionType, CACHED_FUNCTION, classmethod, staticmethod, property)
-_HIDDEN = ("_conclave", "_abc_", "_value2member_map_")  # a Flag caches its combinations
+# A Flag caches its combinations. From Python 3.14, a generated function computes the annotations, and holds its whole class.
+_HIDDEN = ("_conclave", "_abc_", "_value2member_map_", "__annotate")
 _WITHIN = "()"  # ends the name of the state within a function
 
 
