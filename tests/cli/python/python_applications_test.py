@@ -261,6 +261,23 @@ class Memory(ApplicationTest):
         self.assertEqual({"node[0]": ["out", "error"]}, self.output())
 
 
+class Stacks(ApplicationTest):
+    def test_a_thread_does_not_inherit_the_depth_of_its_creator(self):
+        self.application("""
+            import threading, time
+            def relay(left):
+                time.sleep(0.001)
+                if left:
+                    following = threading.Thread(target=relay, args=[left - 1])
+                    following.start()
+                    following.join()
+                else:
+                    print("last")
+            relay(300)
+            """)
+        self.assertEqual({"node[0]": ["last"]}, self.output())
+
+
 class Folders(ApplicationTest):
     def test_compiled_code_cannot_remove_a_real_file(self):
         file = self.write("mine.txt", "")

@@ -29,6 +29,7 @@ NEEDS_BLOCKING = "add `blocking=True` to @conclave.protocol"
 copy_context = keeping_task(contextvars.copy_context)
 current: "Thread | None" = None
 _greenlet_problem = ""
+_stack_maker: Any = None
 _idle_stacks: list[Any] = []
 _unending_stacks: list[Any] = []  # destroying one would run it again
 
@@ -74,15 +75,25 @@ def _run_jobs() -> None:
         _idle_stacks.append(stack)
 
 
+def _make_stacks() -> None:
+    """A greenlet begins at the depth of its creator, which counts towards the recursion limit. So this one creates them all."""
+    maker = _greenlet().getcurrent()
+    while True:
+        stack = _greenlet().greenlet(_run_jobs)
+        stack.switch()
+        maker.parent.switch(stack)
+
+
 def _free_stack() -> Any:
+    global _stack_maker
     if _idle_stacks:
         return _idle_stacks.pop()
-    stack = _greenlet().greenlet(_run_jobs)
-    if current:
-        stack.switch()
-    else:
-        native.deep_in_stack(stack.switch)
-    return stack
+    if not _stack_maker:
+        _stack_maker = _greenlet().greenlet(_make_stacks)
+        return native.deep_in_stack(_stack_maker.switch)
+
+    _stack_maker.parent = _greenlet().getcurrent()
+    return _stack_maker.switch()
 
 
 def hide_loop() -> tuple[Any, Any]:
