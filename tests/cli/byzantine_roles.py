@@ -129,7 +129,7 @@ ROLES = [
          tolerated="below_specification false_name no_show overclaim ring shade_bids shill slow_roll snipe whitewash "
                    "withdraw_bids"),
     Role("auctioneer", market("second_price"), "auctioneer[0]", "bidder[0]", inapplicable="forge_signature",
-         detected="fake_second_price second_self selective_deadline twins", beyond="corrupt_bytes equivocate silent withhold"),
+         detected="corrupt_bytes fake_second_price second_self selective_deadline twins", beyond="equivocate silent withhold"),
     Role("auctioneer under `committed`", COMMITTED, "auctioneer[0]", "bidder[0]", detected="renege replay second_self twins",
          beyond=f"{FALSIFYING} equivocate silent withhold"),
     Role("CBBA agent", CBBA, "robot[1]", "robot[0]", tolerated="phantom_winner", beyond=f"{FALSIFYING} stale_stamp"),
