@@ -366,7 +366,7 @@ OF_COMPONENT = {
                      consensus("raft", replica={"members": "replica[0..2]", "changes": [{"at": "400ms", "add": "replica[3]"}]}),
                      consensus("raft", replica=DISK), consensus("raft", options={"fsync": "periodic"}, replica=DISK)),
     "consensus_client": [consensus(faults=[LOSS]), consensus("raft"), consensus(client={"bundle": {}}),
-                         consensus("raft", client={"mempool": True}, count=2),
+                         consensus("raft", count=2), consensus("raft", client={"mempool": True}, count=2),
                          consensus(options={"context": {"payload_max": {"bytes": "1B"}}}, client={"proposals": [{"name": "a"}]}),
                          consensus(options={"context": {"facts": {"region": ["eu"]}}},
                                    client={"proposals": [{"name": "a", "facts": {"region": "us"}}]}),

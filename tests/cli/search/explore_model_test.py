@@ -184,7 +184,7 @@ class Warnings(ExploreTest):
             self.write("late", "")
             printed = search.communicate(timeout=STOPS_WITHIN_S)[0]
             self.assertEqual(code, search.returncode)
-            self.assertRegex(printed, f"(?s)^{schedules} schedules.*ended before its first schedule.*✘ nothing was searched")
+            self.assertRegex(printed, f"(?s)^{schedules} schedules? .*ended before its first schedule.*✘ nothing was searched")
 
     def test_strict_passes_without_a_warning(self):
         self.explore(SMALL, "--schedules", 60, "--method", "by_view", "--strict")
