@@ -47,6 +47,13 @@ agents:
 crypto: { sign: 20us, verify: 50us }
 ---
 agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - group: client
+    stack: [consensus_client]
+    consensus_client: { bundle: { bytes: 50kB, wait: 20ms } }
+    workload: { rate: 1000/s, duration: 1s }
+---
+agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { context: { facts: { rows: "> 0" } } } }
   - group: client
     stack: [consensus_client]
@@ -497,3 +504,10 @@ agents:
   - { group: replica, count: 3, stack: [raft] }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 6 } }
 explore: { schedules: 500 }
+---
+agents:
+  - { group: auctioneer, stack: [auctioneer], workload: { requests: 3 } }
+  - group: bidder
+    count: 8
+    stack: [bidder]
+    host_speed: { distribution: lognormal, mean: 1Gf, shape: 0.5 }
