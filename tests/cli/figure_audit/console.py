@@ -122,7 +122,7 @@ def figures(summary, found, results):
         if kind in results["work"]:
             yield from read_row("work", text, WORK, work_figures(kind, results, bool(re.search(r"from \d", text))))
         elif name == "waits":
-            named = re.match(r"([a-z ]+), mean", text)
+            named = re.match(r"([a-z ]+),\s+mean", lines)
             work = named[1].replace(" ", "_") if named else next(iter(results["work_timing"]))
             timing = results["work_timing"][work]
             if "from_ns" in (timing["waits"] or {}):  # The row leaves out the warm-up.

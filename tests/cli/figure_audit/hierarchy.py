@@ -99,6 +99,15 @@ def tenures(run):
     return found
 
 
+def usable_cores(run, agent, workers):
+    """Sellers share the places of their bidders."""
+    group = run.group(agent)
+    cores = run.scenario["platform"]["star"]["cores"] if group["hierarchy_member"]["all_cores"] else 1
+    bidders = run.groups[group["auctioned"]["auctioneer"]["bidders"]] if "auctioned" in group["stack"] else []
+    places = sum(run.group(each)["bidder"]["capacity"] for each in bidders)
+    return max(cores, math.ceil(places / workers))
+
+
 def load(run, units, started):
     """Of tasks with one core."""
     start, stop = min(unit.offered for unit in units.values()), max(unit.ended or run.last_event for unit in units.values())
@@ -110,8 +119,7 @@ def load(run, units, started):
     for agent in workers:
         absent = run.down[agent] + run.paused[agent]
         present = [(each.t, each.until) for each in roles[agent] + own[agent]]
-        cores = run.scenario["platform"]["star"]["cores"] if run.group(agent)["hierarchy_member"]["all_cores"] else 1
-        capacity += cores * (overlap(present + absent, start, stop) - overlap(absent, start, stop))
+        capacity += usable_cores(run, agent, len(workers)) * (overlap(present + absent, start, stop) - overlap(absent, start, stop))
     times, share = [busy(own[agent]) for agent in workers], busy(started, stop) / capacity
     return {"profiles": [{"agent": run.names[agent], "busy_ns": computed(run, busy(own[agent]))}
                          for agent in run.running("hierarchy_member")],
