@@ -174,6 +174,7 @@ void add_care(Params<MemberOptions>& table) {
       .add("overload", &O::overload,
            "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never, which is "
            "the default if `structure` or `span` is given")
+      .derived()
       .only_if("heartbeat is not 0s")
       .add("enforce_deadlines", &O::enforce_deadlines,
            "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
