@@ -13,7 +13,7 @@ class Echoes final : public HistoryChecker {
   Echoes(const NoOptions&, const RunFacts& facts) : HistoryChecker(facts) {}
 
  protected:
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     std::size_t echoes = 0, excused = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "echo") continue;
@@ -39,7 +39,7 @@ class UniqueIds final : public HistoryChecker {
   UniqueIds(const NoOptions&, const RunFacts&) {}
 
  protected:
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     std::map<std::string, const HistoryOperation*> seen;
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "generate" || !operation.ok()) continue;

@@ -13,7 +13,7 @@ class Counter final : public HistoryChecker {
   Counter(const NoOptions&, const RunFacts&) {}
 
  protected:
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     std::int64_t sum = 0;
     const HistoryOperation* last_addition = nullptr;
     std::set<std::int64_t> possible{0};  // the possible sums of the additions whose outcome is unknown

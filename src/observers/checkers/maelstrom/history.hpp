@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <deque>
 #include <initializer_list>
 #include <map>
 #include <optional>
@@ -33,6 +34,9 @@ struct HistoryOperation {
 
   bool ok() const { return end == kOk; }
 };
+
+/// A vector would reserve up to twice the memory of a long history.
+using OperationHistory = std::deque<HistoryOperation>;
 
 class HistoryChecker : public Checker {
  public:
@@ -66,7 +70,11 @@ class HistoryChecker : public Checker {
       operation.end = ended->end == kOk ? kOk : ended->end == kFail ? kFail : kInfo;
       operation.problem = ended->problem;
       operation.events.emplace_back(event);
-      if (operation.ok()) operation.answered = ended->value.parse();
+      if (operation.ok()) {
+        // Unlike the parsed value, its copy has no spare capacity in its lists.
+        const Json parsed = ended->value.parse();
+        operation.answered = parsed;
+      }
       if (operation.end != kInfo) {
         operation.ended = std::max(event.time, operation.begun);
         next_begin_[event.agent] = std::max(next_begin_[event.agent], operation.ended + Duration(1));
@@ -85,7 +93,7 @@ class HistoryChecker : public Checker {
   }
 
  protected:
-  virtual Verdict judge(const std::vector<HistoryOperation>& operations) = 0;
+  virtual Verdict judge(const OperationHistory& operations) = 0;
 
  private:
   void excuse(HistoryOperation& operation, Time until) const {
@@ -93,7 +101,7 @@ class HistoryChecker : public Checker {
   }
 
   std::optional<OperationFaults> faults_;
-  std::vector<HistoryOperation> operations_;
+  OperationHistory operations_;
   std::map<std::pair<AgentId, std::uint64_t>, std::size_t> open_;  ///< The key is the client and its process.
   /// An operation follows those that its client has ended, also within one instant.
   std::map<AgentId, Time> next_begin_;

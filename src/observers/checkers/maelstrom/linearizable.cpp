@@ -41,7 +41,7 @@ class Linearizable final : public HistoryChecker {
     }
   };
 
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     std::map<std::string, Key> keys;
     std::size_t judged = 0;
     CaseCounts cases;

@@ -30,7 +30,7 @@ class Logs final : public HistoryChecker {
     }
   };
 
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     logs_.clear();
     wrong_ = {};
     std::size_t sent = 0, polls = 0;
@@ -108,7 +108,7 @@ class Logs final : public HistoryChecker {
   }
 
   /// Within a poll, and from one poll of a process to its next, offsets must rise and must skip no known message.
-  void follow(const std::vector<HistoryOperation>& operations) {
+  void follow(const OperationHistory& operations) {
     Followed read, sent;
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;

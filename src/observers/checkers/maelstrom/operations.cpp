@@ -43,7 +43,7 @@ class Operations final : public HistoryChecker {
     const HistoryOperation* failed = nullptr;  ///< the first operation that did not succeed
   };
 
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     if (operations.empty()) return unknown_verdict("nobody asked for anything");
 
     std::map<std::string, Count> counts;

@@ -63,7 +63,7 @@ class Transactions final : public HistoryChecker {
       : isolation_(options.isolation), rules_(rules_of(options.isolation)) {}
 
  protected:
-  Verdict judge(const std::vector<HistoryOperation>& operations) override {
+  Verdict judge(const OperationHistory& operations) override {
     all_.clear();
     keys_.clear();
     edges_.clear();
