@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "core/faults/fault_events.hpp"
 #include "simulator/trace/counters/send_sample.hpp"
@@ -103,6 +104,7 @@ void EventStream::keep_sent(const EventLog& log, AgentId self, Time time, std::u
                             const Recipients& to, std::uint64_t bytes, const RecordPtr& body) {
   const std::uint32_t receivers = std::max(to.count(self), 1u);
   if (send_weight(self, message, receivers * bytes, small_bytes_) == 0) return;
+  waiting_bytes_ += bytes;
   keep(log, {.time = time,
              .agent = self,
              .kind = EventKind::sent,
@@ -123,6 +125,7 @@ const EventStream::Said& EventStream::said(const RecordPtr& record) {
   bytes.size() < sizeof kind.tag ? bytes.resize(sizeof kind.tag) : void(bytes.erase(sizeof kind.tag));
   std::memcpy(bytes.data(), &kind.tag, sizeof kind.tag);
   kind.encode(*record, encoding_);
+  waiting_bytes_ += bytes.size();
   said = {record.use_count() > 1 ? record : nullptr, hash64(bytes), kind.decision ? hash128(bytes) : Hash128{}};
   return said;
 }
@@ -151,13 +154,15 @@ void EventStream::collect() {
   for (const auto& other : others_) {
     for (std::size_t i = 0; i < other->waiting_.size(); i++) other->waiting_.move(i, waiting_);
     other->waiting_.clear();
+    waiting_bytes_ += std::exchange(other->waiting_bytes_, 0);
   }
 }
 
 void EventStream::settle(Time time) {
   thread_ ? thread_->tell(waiting_, time) : teller_.tell(waiting_, time);
+  waiting_bytes_ = 0;
   // Each call looks at the postponed events again, so it must bring at least as many new ones.
-  batch_ = std::max(kWaitingMax, teller_.postponed());
+  least_batch_ = std::max(kLargeWaitingMax, teller_.postponed());
   if (time != kNever) return;
 
   report_omitted_votes();

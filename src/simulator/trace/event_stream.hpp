@@ -152,7 +152,9 @@ class EventStream {
   void build_only(EventKinds kinds);
 
   /// True when enough events wait that settle() is worth a call.
-  bool crowded() const { return waiting_.size() >= batch_; }
+  bool crowded() const {
+    return waiting_.size() >= least_batch_ && (waiting_.size() >= kWaitingMax || waiting_bytes_ > kWaitingBytesMax);
+  }
   /// Hands all events before `time` to the observers, in canonical order. Requires that no event before `time` will
   /// follow.
   void settle(Time time);
@@ -167,6 +169,8 @@ class EventStream {
   /// New events before settle() is asked for. They amortise the handover to another thread. On one thread, the code of
   /// the agents and that of the observers displace each other from the instruction cache once in each batch.
   static constexpr std::size_t kWaitingMax = 4096;
+  /// A waiting event keeps its record alive. So if the records exceed these bytes, this many events fill a batch.
+  static constexpr std::size_t kWaitingBytesMax = std::size_t{1} << 20, kLargeWaitingMax = 128;
 
   static Hash128 extended(Hash128 state, EventKind kind, Time time, AgentId peer, std::uint64_t message,
                           std::uint64_t amount) {
@@ -236,7 +240,8 @@ class EventStream {
   std::vector<std::uint64_t> omitted_votes_;  ///< They are counted by the position of each fault that affected them.
   bool samples_deliveries_ = false;
   PackedEvents waiting_;
-  std::size_t batch_ = kWaitingMax;
+  std::uint64_t waiting_bytes_ = 0;  ///< It is the size of their records, including any modelled payload.
+  std::size_t least_batch_ = kLargeWaitingMax;
   Teller teller_;
   std::vector<Observer*> observers_;
   TellerThread* thread_ = nullptr;

@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <tuple>
 
+#include "core/faults/fault_events.hpp"
 #include "core/random.hpp"
 #include "simulator/trace/event_stream.hpp"
 
@@ -124,6 +125,25 @@ TEST_CASE("many events of one instant ask for few calls of settle()") {
   stream.settle(kNever);
   CHECK(listener.told.size() == 100'000);
   CHECK(calls <= 12);
+}
+
+TEST_CASE("large records wait in smaller batches than small ones") {
+  struct Reader final : Observer {
+    EventKinds interests() const override { return {EventKind::emitted}; }
+    void observe(const Event&) override {}
+  };
+  const auto batch_of = [](std::size_t bytes) {
+    Reader reader;
+    EventStream stream;
+    stream.subscribe(reader);
+    EventLog log;
+    while (!stream.crowded())
+      stream.emitted(log, agent(0), kStartOfRun, share(FaultInjected{.what = std::string(bytes, 'x')}));
+    return log.events;
+  };
+
+  CHECK(batch_of(10) > 1000);
+  CHECK(batch_of(100'000) < 200);
 }
 
 TEST_CASE("what is told on a thread of its own is the same") {
