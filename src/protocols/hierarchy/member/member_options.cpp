@@ -153,7 +153,12 @@ void add_care(Params<MemberOptions>& table) {
       .only_if("election is lease")
       .add("pace", &O::pace,
            "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
-           "allows retry storms")
+           "allows retry storms");
+}
+
+void add_responses(Params<MemberOptions>& table) {
+  using O = MemberOptions;
+  table
       .add("on_failure", &O::on_failure,
            "once a task has failed for good, the job's other tasks go on, which is the default, or the job fails at "
            "once")
@@ -218,6 +223,7 @@ const ParamTable& MemberOptions::params() {
     add_plan(all);
     add_estimates(all);
     add_care(all);
+    add_responses(all);
     return all;
   }();
   return table;
