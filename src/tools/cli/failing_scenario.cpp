@@ -66,6 +66,7 @@ void print_failure(const FailingScenario& failing, const std::vector<std::string
     fmt::print("    {}\n", flow_text(faults[i]));
     if (i < failing.causes.size()) fmt::print("      {}\n", join_text(failing.causes[i], "\n      "));
   }
+  if (!faults.empty() && failing.causes.empty()) fmt::print("    {}\n", kNotExplained);
 
   if (failing.trials.without_result() > 0)
     fmt::print("    smaller candidates: {}\n", failing.trials.without_result_text());

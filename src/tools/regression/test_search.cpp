@@ -55,6 +55,7 @@ std::string violation_text(const ExplorationResult& result, const ExplorationOpt
   }
   if (faults.size() > kFaultsShownMost)
     text += fmt::format("\n  and {} in the counterexample", counted(faults.size() - kFaultsShownMost, "more fault"));
+  if (!faults.empty() && found.causes.empty()) text += fmt::format("\n  {}", kNotExplained);
   return fmt::format("{}\nkeep it as a test: {} shrink {} --regression --out {}", text, program_name(),
                      shell_word(found.file), shell_word(kept_path(request.file).native()));
 }

@@ -287,6 +287,15 @@ class Exact(Case):
         cause, = self.shrink_losses("missing in ({5}, {3, 5, 7})", 3, 5, 7)
         self.assertIn("number=5", cause)
 
+    def test_a_missing_explanation_is_reported(self):
+        scenario = self.write("s.yaml", ORDERS + "faults: [{ link: reorder, probability: 20%, spread: 1s }]\n")
+        note = "the faults are not explained"
+        self.assertNotIn(note, self.expect(CHECK_FAILED, self.conclave("shrink", scenario)).stdout)
+
+        # Every trial in which no order stays reserved now crashes.
+        self.write("orders.py", PROTOCOL + '        if "reserved" not in self.states.values():\n            os.abort()\n')
+        self.assertIn(note, self.expect(CHECK_FAILED, self.conclave("shrink", scenario)).stdout)
+
     def test_a_power_failure_is_tied_to_a_step(self):
         report = self.call("shrink", UNSYNCED)
         small = (self.folder / "small.yaml").read_text()

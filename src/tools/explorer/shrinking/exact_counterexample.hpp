@@ -76,6 +76,10 @@ inline constexpr std::string_view kNotDeterministic =
     "set of objects that are hashed by their address, `id()` or pointers as keys, and state that outlives a run in "
     "installed modules, static variables or files";
 
+/// The remark for a counterexample that has faults, but no `causes`.
+inline constexpr std::string_view kNotExplained =
+    "the faults are not explained, because their trials crashed, reached a limit or did not show the failure";
+
 /// Runs the scenario on the timed engine with 2 other seeds, and with 1% more and 1% less latency. The latencies of a
 /// platform file are not changed. The document is loaded as if it stood in `file`.
 Robustness test_robustness(const FailingScenario& failing, const std::string& file, const SearchControl& control,
