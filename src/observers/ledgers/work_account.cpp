@@ -174,6 +174,7 @@ std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& fau
   if (unit.owner == kNobody) return std::nullopt;
   const DowntimeLog& log = faults.log_of(unit.owner);
   for (const Downtime& downtime : log.around({may_be_lost_in(unit, log) ? unit.offered : end, kNever})) {
+    if (downtime.window.from > end) break;
     if (downtime.cause == Downtime::Cause::pause || downtime.window.until <= unit.offered) continue;
     if (is_lost_in(unit, downtime) || downtime.window.until > end) return std::max(unit.offered, downtime.window.from);
   }

@@ -129,6 +129,23 @@ class Faults(MempoolTest):
                 self.assertIn("excused, because more than f clients of the mempool", progress["detail"])
                 self.assertIn("no waiting work has completed since", progress["detail"])
 
+    def assert_stops(self, content):
+        self.assertIn("no waiting work has completed since",
+                      check(self.simulate(content, code=CHECK_FAILED), "progress")["detail"])
+
+    def test_a_healthy_mempool_does_not_hide_a_stopped_one(self):
+        content = cluster(workload={"every": "1s", "duration": "100s"},
+                          faults=[{"behaviour": "crash", "agents": "client[2..3]", "at": "5s"}])
+        content["agents"].append({**content["agents"][1], "group": "other"})
+        self.assert_stops(content)
+
+    def test_a_later_fault_of_the_other_clients_does_not_hide_the_stop(self):
+        for later in {"behaviour": "crash"}, {"behaviour": "process_kill", "lasts": "1s"}:
+            with self.subTest(later):
+                faults = [{"behaviour": "crash", "agents": "client[2..3]", "at": "5s"},
+                          {**later, "agents": "client[0..1]", "at": "100s"}]
+                self.assert_stops(cluster(workload={"every": "1s", "duration": "10s"}, faults=faults))
+
     def test_its_bound_starts_again_after_such_an_outage(self):
         down = {"behaviour": "crash_recover", "agents": "client[2..3]", "at": "600ms", "until": "5s", "state": "kept"}
         result = self.simulate(cluster(faults=[down], checks=[{"progress": {"within": "3s"}}]))

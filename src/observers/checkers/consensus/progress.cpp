@@ -31,6 +31,7 @@
 #include "observers/ledgers/consensus/lost_quorums.hpp"
 #include "observers/ledgers/consensus/member_changes.hpp"
 #include "observers/ledgers/consensus/mempool_outages.hpp"
+#include "observers/ledgers/consensus/mempool_stops.hpp"
 #include "observers/ledgers/consensus/request_work.hpp"
 #include "observers/ledgers/deadline_tally.hpp"
 #include "observers/ledgers/older_work.hpp"
@@ -282,18 +283,21 @@ class Progress final : public Checker, public EndDemand {
 
   void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
     OlderWork older(units, end);
+    MempoolStops stops(tally_, requests_->timeline(), end);
     units(end, [&](const WorkUnit& unit) {
       const Time usual_due = deadline(unit, older), due = mempool_outages_.deadline(unit, usual_due, within_);
-      if (due == kNever && usual_due != kNever) without_mempool_ += unit.count;
+      if (due == kNever && usual_due != kNever) {
+        without_mempool_ += unit.count;
+        stops.add(unit);
+      }
       const bool is_early = kind == kRequestsWork && due > end && due != kNever && is_stranded(unit);
       has_judged_early_ = has_judged_early_ || is_early;
       judge(kind, unit, due, is_early ? due : end);
     });
     has_queued_ = has_queued_ || older.has_excused();
 
-    // The tally takes the transactions without a deadline for excused, but their mempool has stopped serving them.
     tally_.look_for_stop(units, end);
-    if (without_mempool_ > 0) mempool_stopped_at_ = std::min(mempool_stopped_at_, tally_.unserved_since(units, end));
+    mempool_stopped_at_ = std::min(mempool_stopped_at_, stops.first_stop(units));
   }
 
   /// A unit that its owner has refused has its answer too.
