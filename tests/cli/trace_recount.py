@@ -278,10 +278,19 @@ def active_until(units, end):
     return end if any(unit.state == "open" for unit in units) else max(unit.ended for unit in units)
 
 
+def offer_period(units):
+    """The period of work that no workload declares."""
+    last = max(unit.offered for unit in units)
+    earlier = [unit.offered for unit in units if unit.offered < last]
+    if not earlier:
+        return last, last
+    at_mean_rate = (last - min(earlier)) * (len(units) - len(earlier)) // len(earlier)
+    return min(earlier), last + min(last - max(earlier), at_mean_rate)
+
+
 def period(units, end, workload, after=0):
     """`workload` is the declared period, or None."""
-    offers = sorted({unit.offered for unit in units})
-    first, declared_end = workload or (offers[0], 2 * offers[-1] - offers[-2:][0])
+    first, declared_end = workload or offer_period(units)
     start = max(first, after)
     stop = max(start, min(declared_end, end))
     ends = [unit.ended for unit in units if unit.state == "completed"]

@@ -136,6 +136,8 @@ Time interrupted_deadline(const WorkUnit& unit, Duration within, Time heal_at, c
   return bound.due();
 }
 
+__extension__ using Product = __int128;
+
 /// The first messages of a unit are taken to need at least this long.
 constexpr Duration kFirstExchange = std::chrono::seconds(1);
 
@@ -221,6 +223,7 @@ struct WorkAccount::Totals {
   WorkCount count;
   Time first_offer = kNever;
   std::optional<Time> last_offer{}, last_offer_but_one{};  ///< These two are distinct times.
+  std::uint64_t last_offered = 0;                          ///< The number of units that were offered at `last_offer`.
   Time last_completion = kStartOfRun, active_until = kStartOfRun;
 
   void add(const WorkUnit& unit, Time end) {
@@ -232,13 +235,27 @@ struct WorkAccount::Totals {
     if (unit.state == WorkState::refused) count.refused += unit.count;
 
     first_offer = std::min(first_offer, unit.offered);
-    if (!last_offer || unit.offered > *last_offer)
+    if (!last_offer || unit.offered > *last_offer) {
       last_offer_but_one = std::exchange(last_offer, unit.offered);
-    else if (unit.offered < *last_offer)
+      last_offered = unit.count;
+    } else if (unit.offered == *last_offer) {
+      last_offered += unit.count;
+    } else {
       last_offer_but_one = std::max(last_offer_but_one.value_or(kStartOfRun), unit.offered);
+    }
 
     if (unit.state == WorkState::completed) last_completion = std::max(last_completion, unit.ended);
     active_until = std::max(active_until, unit.state == WorkState::open ? std::max(end, unit.offered) : unit.ended);
+  }
+
+  /// The time that belongs to the last offers. It is the gap before them, but at most what they take at the mean rate
+  /// of the earlier ones, because the gap before a straggler is idle time. Requires a last offer.
+  Duration share_of_last_offers() const {
+    if (count.offered == last_offered) return {};
+    const Product at_mean_rate =
+        Product{(*last_offer - first_offer).count()} * last_offered / (count.offered - last_offered);
+    const Duration gap = *last_offer - *last_offer_but_one;
+    return at_mean_rate < gap.count() ? Duration(static_cast<std::int64_t>(at_mean_rate)) : gap;
   }
 };
 
@@ -435,7 +452,7 @@ TimeWindow WorkAccount::offer_period(Time end) const {
   if (kind_.declared)
     period = {std::min(kind_.declared->from, first), kind_.declared->until};
   else if (const std::optional<Time> last = all.last_offer)
-    period = {first, *last + (*last - all.last_offer_but_one.value_or(*last))};
+    period = {first, *last + all.share_of_last_offers()};
   return {period.from, std::max(period.from, std::min(period.until, end))};
 }
 
@@ -445,7 +462,6 @@ TimeWindow WorkAccount::period(Time end, Time after) const {
 }
 
 TimeWindow WorkAccount::period_from_offers(Time end, Time after) const {
-  __extension__ using Product = __int128;
   const TimeWindow offers = offer_period(end);
   const Time from = std::max(offers.from, after), until = std::max(offers.until, from);
   const Totals total = totals(end);

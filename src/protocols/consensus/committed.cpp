@@ -80,9 +80,8 @@ class Committed final : public Companion {
     message.to = receivers(wanted);
     message.body = *body;
     const Digest digest = message.digest();
-    const auto bytes = static_cast<std::uint32_t>((*body)->encode().wire_bytes());
     waiting_.emplace(++requests_, Waiting{wanted, share(std::move(message)), digest, {}});
-    ask(view, Request{requests_, bytes, digest}, out);
+    ask(view, Request{requests_, 0, digest}, out);
   }
 
   void on_said(const View&, const Record& event, Outbox& out) override {

@@ -1,4 +1,4 @@
-"""The layer `committed` has several messages agreed at once, and keeps their order."""
+"""The layer `committed` has the digests of several messages agreed at once, and keeps their order."""
 
 import json
 import unittest
@@ -13,6 +13,16 @@ agents:
     committed: &board { messages: [award], consensus_client: { replicas: board } }
     workload: { requests: 20, every: 1ms }
   - { group: bidder, count: 20, stack: [committed, bidder], committed: *board, bidder: { capacity: 20 } }
+  - { group: board, count: 4, stack: [pbft] }
+"""
+ONE_MEGABYTE = """
+agents:
+  - group: sender
+    stack: [committed, traffic]
+    committed: &board { messages: [traffic_item], consensus_client: { replicas: board } }
+    traffic: { to: receiver }
+    workload: { requests: 1, payload: 1MB }
+  - { group: receiver, stack: [committed, traffic], committed: *board }
   - { group: board, count: 4, stack: [pbft] }
 """
 
@@ -37,6 +47,15 @@ class ConcurrentMessages(CliTest):
 
         self.assertEqual(list(range(1, 201)), self.requests_of("message_committed"))
         self.assertIn("queued in their client", json.dumps(report["causes"]))
+
+    def test_the_replicas_get_only_the_digest_of_a_large_message(self):
+        report = self.run_json(self.write("a.yaml", ONE_MEGABYTE))
+        self.assertAlmostEqual(1e6, report["metrics"]["bytes_sent"], delta=2e4)
+
+    def test_the_gap_before_a_late_award_counts_once_in_the_rate(self):
+        late = "  - { group: late, stack: [committed, auctioneer], committed: *board, workload: { requests: 1, start: 30s } }"
+        report = self.run_json(self.write("a.yaml", TWENTY_AWARDS + late), "--set=stop_at=100s", "--set=stop_early=false")
+        self.assertAlmostEqual(20 / 30, report["work_timing"]["requests"]["completed_per_s"], delta=0.01)
 
     def requests_of(self, event):
         records = [json.loads(line).get("record", {}) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()]
