@@ -136,6 +136,60 @@ class Notes(ProcessTest):
         self.main("store.put(1)\n", before)
         self.assertIn("`store._hidden`", self.advice("shared_library"))
 
+    def test_shared_state_is_found_in_any_kind_of_container(self):
+        before = """
+            import functools, itertools, types, weakref
+            class Table(dict): pass
+            class Row(list): __slots__ = ("count",)
+            class Kind: __instances__ = []
+            table, row, __state__, proxy = Table(), Row(), [], types.MappingProxyType({"a": []})
+            by_key, by_value, members = weakref.WeakKeyDictionary(), weakref.WeakValueDictionary(), weakref.WeakSet()
+            queue, event = asyncio.Queue(), asyncio.Event()
+            numbers, squares, turns = iter(range(9)), (n * n for n in range(9)), itertools.cycle("ab")
+            @functools.singledispatch
+            def overloaded(value): pass
+            @overloaded.register
+            def _(value: int, seen=[]): seen.append(value)
+            @overloaded.register
+            def _(value: str): pass
+            """
+        cases = (("table.count = row.count = 1; proxy['a'].append(1); overloaded(1)", "overloaded() proxy row table"),
+                 ("by_key[self] = 1; by_value[self.id] = self; members.add(self)", "by_key by_value members"),
+                 ("Kind.__instances__.append(1); __state__.append(1)", "Kind.__instances__ __state__"),
+                 ("queue.put_nowait(1); event.set()", "event queue"),
+                 ("next(numbers), next(squares), next(turns)", "numbers squares turns"))
+        for change, names in cases:
+            with self.subTest(change):
+                self.main(f"{change}\n", before)
+                self.assertIn("changed " + ", ".join(f"`mine.{name}`" for name in names.split()) + ", which",
+                              self.advice("shared_variable", "--set=expect.warnings=[optional shared_variable]") or "")
+
+    def test_reading_shares_nothing(self):
+        self.main("""
+            Mode.A | Mode.B, ~Mode.A, overloaded(True), row.total, Plain.__annotations__, copy.copy(Plain()), gc.collect()
+            self.broadcast(Ping())
+            for _ in Plain.members:
+                await asyncio.sleep(1)
+            """, """
+            import copy, enum, functools, gc, weakref
+            @conclave.message
+            class Ping: pass
+            Mode = enum.Flag("Mode", "A B")
+            @functools.singledispatch
+            def overloaded(value): pass
+            class Row(list):
+                total = functools.cached_property(sum)
+            class Plain:
+                members = weakref.WeakSet()
+            row, namespace, kept, garbage = Row(), vars(Plain), Plain(), Plain()
+            Plain.members.update([kept, garbage])
+            garbage.cycle = garbage
+            del garbage
+            """, blocking=False)
+        self.assertIsNone(self.advice("shared_variable", "--set=expect.warnings=[optional shared_variable]"))
+        search = self.expect(OK, self.conclave("explore", "mine.yaml", "--jobs=1", "--schedules=5", "--state=state"))
+        self.assertNotIn("have changed", search.stdout + search.stderr)
+
     def test_a_file_that_an_earlier_run_has_written(self):
         self.write("input.txt", "given")
         self.main("""

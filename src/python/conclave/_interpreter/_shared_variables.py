@@ -15,6 +15,7 @@ The search can miss a change that is soon undone.
 """
 
 import collections
+import gc
 import sys
 import types
 from typing import Any, Callable, Iterable, NamedTuple
@@ -23,7 +24,7 @@ from .._native import PACKAGE, native
 from ._cached_results import changed_results
 from ._imports import is_third_party
 from ._reachable_state import CACHED_FUNCTION, PLAIN, ReachableState
-from ._source_facts import facts
+from ._source_facts import facts, is_assigned
 from ._warnings import note, remark
 
 FIRST_VALUES = 6_000  # the values that are compared before sampling begins
@@ -31,8 +32,8 @@ SKIPPED_STEPS_PER_VALUE = 200
 NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
 _FUNCTIONS = (types.FunctionType, CACHED_FUNCTION, classmethod, staticmethod, property)
-# A Flag caches its combinations. From Python 3.14, a generated function computes the annotations, and holds its whole class.
-_HIDDEN = ("_conclave", "_abc_", "_value2member_map_", "__annotate")
+# A Flag caches its combinations. Annotations are created on their first use, from Python 3.14 by a function that holds its class.
+_HIDDEN = ("_conclave", "_abc_", "_value2member_map_", "__annotat")
 _WITHIN = "()"  # ends the name of the state within a function
 
 
@@ -45,7 +46,7 @@ class _Life(NamedTuple):
 class _Layout:
     """Which variables of a module or class are watched. That depends only on their names and on the types of their values."""
 
-    def __init__(self, prefix: str, names: list[str], types_of_values: list[type]) -> None:
+    def __init__(self, prefix: str, names: list[str], types_of_values: list[type], is_installed: bool) -> None:
         self.names, self.types_of_values = names, types_of_values
         # Each variable is listed with its full name and its position.
         self.plain: list[tuple[str, int]] = []
@@ -56,7 +57,8 @@ class _Layout:
                 continue
             if cls in _FUNCTIONS:
                 self.data.append((f"{prefix}.{name}{_WITHIN}", at))
-            elif not name.startswith("__"):
+            # The interpreter and libraries keep their caches under names with two underscores, but the user can choose one too.
+            elif not name.startswith("__") or not is_installed and is_assigned(name):
                 group = self.classes if issubclass(cls, type) else self.plain if type(cls) is type and cls in PLAIN else self.data
                 group.append((f"{prefix}.{name}", at))
 
@@ -73,7 +75,7 @@ class _Snapshot:
     def __init__(self, modules: Iterable[str], reachable: ReachableState) -> None:
         self.values = 1
         self.states: dict[str, object] = {}
-        self._reachable = reachable
+        self.reachable = reachable
         for module in modules:
             self._add(module, getattr(sys.modules.get(module), "__dict__", {}), module)
         self.values += reachable.values
@@ -89,7 +91,7 @@ class _Snapshot:
     @classmethod
     def of_installed(cls, module: str) -> "_Snapshot":
         package = module.partition(".")[0]
-        return cls([module], ReachableState(lambda name: name.partition(".")[0] == package, counts_caches=True))
+        return cls([module], ReachableState(lambda name: name.partition(".")[0] == package, is_installed=True))
 
     def changes_since(self, earlier: "_Snapshot") -> list[str]:
         if self.states == earlier.states:
@@ -100,13 +102,13 @@ class _Snapshot:
         names, values = list(variables), list(variables.values())
         types_of_values, layout = list(map(type, values)), _layouts.get(prefix)
         if layout is None or layout.names != names or layout.types_of_values != types_of_values:
-            layout = _layouts[prefix] = _Layout(prefix, names, types_of_values)
+            layout = _layouts[prefix] = _Layout(prefix, names, types_of_values, self.reachable.is_installed)
 
         self.values += len(names) + len(layout.plain)
         for name, at in layout.plain:
             self.states[name] = values[at]
         for name, at in layout.data:
-            self.states[name] = self._reachable.of(values[at])
+            self.states[name] = self.reachable.of(values[at])
 
         if module:
             for name, at in layout.classes:
@@ -158,6 +160,9 @@ def _changes() -> list[str]:
     """The names of the variables that have changed since the previous call."""
     global _latest, _values_compared, _is_inspecting, _has_inspected, _has_seen_change
     earlier, _latest = _latest, _Snapshot.of_user_modules()
+    # The garbage that the imports have left must not vanish from a weak container in an agent's step.
+    if earlier is None and _latest.reachable.has_weak_references and gc.collect():
+        _latest = _Snapshot.of_user_modules()
     _values_compared += _latest.values
     if earlier is None:
         _is_inspecting, _has_inspected = _has_seen_change or not _has_inspected, True

@@ -13,12 +13,19 @@ class Facts(NamedTuple):
     words: frozenset[str]  # the names and attributes that it reads, and its strings
     emitted: frozenset[str | None]  # the names of the functions whose results it emits; None stands for any other expression
     foreign: frozenset[str]  # the attributes that it takes from anything but `self`
+    assigned: frozenset[str]  # the names and attributes that it assigns, also with setattr()
     failing: frozenset[tuple[str, int]]  # the name and first line of each function that fails a check whenever it is called
 
 
 def facts() -> Facts:
     """The facts about all modules of the user."""
     return _facts_of(tuple(spec.loader for spec in finder.known.values()))
+
+
+def is_assigned(name: str) -> bool:
+    """Most runs need no facts, so the source is parsed only if it contains the name."""
+    loaders: list[Any] = [spec.loader for spec in finder.known.values()]
+    return any(name.encode() in loader.source for loader in loaders) and name in facts().assigned
 
 
 @functools.cache
@@ -39,9 +46,12 @@ def _facts_of(loaders: tuple[Any, ...]) -> Facts:
         emitted.add(None)
 
     foreign = {node.attr for node in nodes if isinstance(node, ast.Attribute) and last_name(node.value) != "self"}
+    assigned = {last_name(node) or "" for node in nodes if isinstance(getattr(node, "ctx", None), ast.Store)}
+    assigned |= {str(each.value) for node in nodes if isinstance(node, ast.Call) and last_name(node.func) == "setattr"
+                 for each in node.args[1:2] if isinstance(each, ast.Constant)}
     failing = {(node.name, min(each.lineno for each in (node, *node.decorator_list)))
                for node in nodes if isinstance(node, ast.FunctionDef) and _reaches_failure(node.body)}
-    return Facts(frozenset(words), frozenset(emitted), frozenset(foreign), frozenset(failing))
+    return Facts(frozenset(words), frozenset(emitted), frozenset(foreign), frozenset(assigned), frozenset(failing))
 
 
 def _reaches_failure(statements: list[Any]) -> bool:
