@@ -8,7 +8,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: a0d8b83cd940358f5bddf703c2501d80cf980a90
+  CONCLAVE_VERSION: cba17a8b4218072c4807f106a74ea13b343fbab9
 permissions: { contents: read }
 jobs:
   test:
